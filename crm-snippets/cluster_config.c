@@ -16,9 +16,9 @@ bool cluster_same_name(const char *a, const char *b)
 
 xmlNode *cluster_node_element(const xmlNode *parent, const char *key, const char *name)
 {
-	xmlNode *x = parent != NULL ? parent->children : NULL;
+	xmlNode *x = parent != nullptr ? parent->children : nullptr;
 
-	while (x != NULL && !cluster_same_name(cibxml_attribute(x, key), name))
+	while (x != nullptr && !cluster_same_name(cibxml_attribute(x, key), name))
 		x = x->next;
 	return x;
 }
@@ -28,7 +28,7 @@ struct cluster_node *cluster_find_node(const struct cluster_config *cfg, const c
 	for (ARRAY_EACH(n, cfg->node))
 		if (cluster_same_name(n->name, name))
 			return n;
-	return NULL;
+	return nullptr;
 }
 
 const char *cluster_score_text(int score)
@@ -42,7 +42,7 @@ static uint32_t number_of(const char *text)
 {
 	uint64_t value;
 
-	return text != NULL && number_read(text, UINT32_MAX, &value) ? (uint32_t)value : 0;
+	return text != nullptr && number_read(text, UINT32_MAX, &value) ? (uint32_t)value : 0;
 }
 
 static void take_cib_nodes(struct cluster_config *cfg)
@@ -51,7 +51,7 @@ static void take_cib_nodes(struct cluster_config *cfg)
 		const char *name = cibxml_attribute(x, "uname");
 		struct cluster_node n = { .name = name, .xml = x, .id = number_of(cibxml_id(x)) };
 
-		if (name != NULL && !cibxml_has(x, "type", "remote"))
+		if (name != nullptr && !cibxml_has(x, "type", "remote"))
 			*ARRAY_APPEND(cfg->node) = n;
 	}
 }
@@ -68,20 +68,20 @@ static void read_corosync_nodes(struct cluster_config *cfg)
 	for (unsigned i = 0;; i++) {
 		const char *name = corosync_key(cfg, i, "name");
 		uint32_t id = number_of(corosync_key(cfg, i, "nodeid"));
-		struct cluster_node *n = NULL;
+		struct cluster_node *n = nullptr;
 
-		if (name == NULL && id == 0 && corosync_key(cfg, i, "ring0_addr") == NULL)
+		if (name == nullptr && id == 0 && corosync_key(cfg, i, "ring0_addr") == nullptr)
 			return;
-		if (name == NULL)
+		if (name == nullptr)
 			cfg->nameless_count++;
-		for (size_t k = 0; k < array_count(cfg->node) && id != 0 && n == NULL; k++)
+		for (size_t k = 0; k < array_count(cfg->node) && id != 0 && n == nullptr; k++)
 			if (cfg->node[k].id == id)
 				n = &cfg->node[k];
-		if (n == NULL && name != NULL)
+		if (n == nullptr && name != nullptr)
 			n = cluster_find_node(cfg, name);
-		if (n == NULL && name == NULL)
+		if (n == nullptr && name == nullptr)
 			continue;
-		if (n == NULL) {
+		if (n == nullptr) {
 			n = ARRAY_APPEND(cfg->node);
 			n->name = name;
 		}
@@ -106,7 +106,7 @@ static void read_device(struct cluster_config *cfg)
 	const struct config *c = &cfg->corosync->parsed;
 
 	cfg->model = config_find(&cfg->corosync->items, "quorum.device.model");
-	if (cfg->model == NULL)
+	if (cfg->model == nullptr)
 		return;
 	cfg->tie_highest = c->policy.tie_breaker == TIE_HIGHEST;
 	cfg->tie_node = c->policy.tie_node_id;
@@ -121,15 +121,15 @@ static void read_device(struct cluster_config *cfg)
 
 void cluster_load(struct cluster_config *cfg)
 {
-	xmlHashFree(cfg->by_id, NULL);
+	xmlHashFree(cfg->by_id, nullptr);
 	*cfg = (struct cluster_config){ .cib = cfg->cib, .corosync = cfg->corosync };
 	cfg->configuration = dom_find(cfg->cib, "configuration");
 	cfg->resources = cibxml_child(cfg->configuration, "resources");
 	cfg->constraints = cibxml_child(cfg->configuration, "constraints");
 	cfg->by_id = cibxml_index(cfg->configuration);
-	if (cfg->by_id == NULL)
+	if (cfg->by_id == nullptr)
 		abort();
-	for (xmlNode *x = cfg->resources; x != NULL; x = cibxml_walk(cfg->resources, x)) {
+	for (xmlNode *x = cfg->resources; x != nullptr; x = cibxml_walk(cfg->resources, x)) {
 		cfg->primitive_count += cibxml_is(x, "primitive");
 		if (x->parent != cfg->resources || cluster_resource(cfg, cibxml_id(x)) != x ||
 		    !cluster_has_service(cfg, x))
@@ -138,7 +138,7 @@ void cluster_load(struct cluster_config *cfg)
 		cfg->has_promotable |= cluster_is_promotable(cfg, x);
 	}
 	take_cib_nodes(cfg);
-	if (cfg->corosync != NULL) {
+	if (cfg->corosync != nullptr) {
 		read_corosync_nodes(cfg);
 		read_device(cfg);
 	}
@@ -147,7 +147,7 @@ void cluster_load(struct cluster_config *cfg)
 bool cluster_tie_prefers(const struct cluster_config *cfg, const struct cluster_node *a,
 			 const struct cluster_node *b)
 {
-	if (a->id == 0 || b->id == 0 || cfg->model == NULL)
+	if (a->id == 0 || b->id == 0 || cfg->model == nullptr)
 		return false;
 	if (cfg->tie_node != 0)
 		return a->id == cfg->tie_node && b->id != cfg->tie_node;
@@ -172,12 +172,12 @@ xmlNode *cluster_resource(const struct cluster_config *cfg, const char *id)
 {
 	xmlNode *found = cibxml_find(cfg->by_id, id);
 
-	return is_resource(found) ? found : NULL;
+	return is_resource(found) ? found : nullptr;
 }
 
 xmlNode *cluster_outermost(xmlNode *rsc)
 {
-	while (rsc != NULL && is_resource(rsc->parent))
+	while (rsc != nullptr && is_resource(rsc->parent))
 		rsc = rsc->parent;
 	return rsc;
 }
@@ -187,7 +187,7 @@ const char *cluster_property(const struct cluster_config *cfg, const char *name,
 {
 	struct cibproperty p = cibproperty_get(cfg->by_id, cfg->configuration, name);
 
-	if (xml_id != NULL)
+	if (xml_id != nullptr)
 		*xml_id = p.xml_id;
 	return p.value;
 }
@@ -220,16 +220,16 @@ int cluster_stickiness(const struct cluster_config *cfg, xmlNode *rsc)
 	int total = 0;
 
 	if (cibxml_is(rsc, "bundle"))
-		return cibvalue_score(cluster_meta(cfg, rsc, "resource-stickiness", NULL));
+		return cibvalue_score(cluster_meta(cfg, rsc, "resource-stickiness", nullptr));
 	for (DOM_EACH(x, rsc, "primitive"))
-		total += cibvalue_score(cluster_meta(cfg, x, "resource-stickiness", NULL));
+		total += cibvalue_score(cluster_meta(cfg, x, "resource-stickiness", nullptr));
 	return total;
 }
 
 bool cluster_agent_has(const struct cluster_config *cfg, const xmlNode *rsc, const char *name,
 		       const char *value)
 {
-	bool own = cibxml_attribute(rsc, "type") != NULL;
+	bool own = cibxml_attribute(rsc, "type") != nullptr;
 
 	return cibxml_has(own ? rsc : cibxml_template(cfg->by_id, rsc), name, value);
 }
@@ -242,7 +242,7 @@ bool cluster_is_workload(const struct cluster_config *cfg, const xmlNode *rsc)
 
 bool cluster_has_service(const struct cluster_config *cfg, xmlNode *rsc)
 {
-	for (const xmlNode *x = rsc; x != NULL; x = cibxml_walk(rsc, x))
+	for (const xmlNode *x = rsc; x != nullptr; x = cibxml_walk(rsc, x))
 		if (cibservices_is_service(cfg->by_id, x))
 			return true;
 	return false;
@@ -250,7 +250,7 @@ bool cluster_has_service(const struct cluster_config *cfg, xmlNode *rsc)
 
 bool cluster_is_cloned(const xmlNode *rsc)
 {
-	for (const xmlNode *x = rsc; x != NULL; x = x->parent)
+	for (const xmlNode *x = rsc; x != nullptr; x = x->parent)
 		if (cibxml_is(x, "clone") || cibxml_is(x, "master") || cibxml_is(x, "bundle"))
 			return true;
 	return false;
@@ -262,7 +262,7 @@ bool cluster_is_promotable(const struct cluster_config *cfg, const xmlNode *rsc)
 		rsc = rsc->parent;
 	return is_resource(rsc) &&
 	       (cibxml_is(rsc, "master") ||
-		cibvalue_truth(cluster_own_meta(cfg, rsc, "promotable", NULL)) == 1);
+		cibvalue_truth(cluster_own_meta(cfg, rsc, "promotable", nullptr)) == 1);
 }
 
 bool cluster_is_promoted(const char *role)

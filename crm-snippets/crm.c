@@ -29,12 +29,12 @@ static xmlNode *read_live(void)
 /* Pacemaker compresses the scheduler's inputs (pe-input-*.bz2), so accept bzip2 files too. */
 static xmlNode *read_file(const char *path)
 {
-	const char *const command[] = { "bzip2", "--decompress", "--stdout", "--", path, NULL };
+	const char *const command[] = { "bzip2", "--decompress", "--stdout", "--", path, nullptr };
 	FILE *file = fopen(path, "re");
 	char magic[3] = "";
 	xmlNode *root;
 
-	if (file == NULL)
+	if (file == nullptr)
 		crm_end(errno == EACCES ? COMMAND_NOT_PERMITTED : COMMAND_FAILED, "%s: %s", path,
 			strerror(errno));
 	if (fread(magic, 1, sizeof(magic), file) == sizeof(magic) &&
@@ -42,7 +42,7 @@ static xmlNode *read_file(const char *path)
 		root = runner_read_other(command);
 	} else {
 		rewind(file);
-		root = xmlDocGetRootElement(xmlReadFd(fileno(file), path, NULL, CIBXML_PARSE));
+		root = xmlDocGetRootElement(xmlReadFd(fileno(file), path, nullptr, CIBXML_PARSE));
 	}
 	(void)fclose(file);
 	return root;
@@ -50,13 +50,13 @@ static xmlNode *read_file(const char *path)
 
 static xmlNode *read_cib(const char *path)
 {
-	xmlNode *root = path != NULL ? read_file(path) : read_live();
-	const char *name = path != NULL ? path : "the live CIB";
+	xmlNode *root = path != nullptr ? read_file(path) : read_live();
+	const char *name = path != nullptr ? path : "the live CIB";
 
-	if (!cibxml_is(root, "cib") || dom_find(root, "configuration") == NULL)
+	if (!cibxml_is(root, "cib") || dom_find(root, "configuration") == nullptr)
 		crm_end(COMMAND_FAILED, "%s: not a CIB in XML", name);
 	/* Custom entities could make us read names differently from Pacemaker. */
-	if (root->doc->intSubset != NULL)
+	if (root->doc->intSubset != nullptr)
 		crm_end(COMMAND_FAILED,
 			"%s: not a CIB: it has a document type declaration (<!DOCTYPE>)", name);
 	return root;
@@ -70,8 +70,8 @@ static const struct corosync_conf *read_config(const char *path)
 	enum rc rc = corosync_conf_read(path ? path : "/etc/corosync/corosync.conf", &file.items,
 					error, sizeof(error));
 
-	if (rc == RC_NOTFOUND && path == NULL)
-		return NULL;
+	if (rc == RC_NOTFOUND && path == nullptr)
+		return nullptr;
 	if (rc != RC_OK)
 		crm_end(rc == RC_REFUSED ? COMMAND_NOT_PERMITTED : COMMAND_FAILED, "%s", error);
 	file.valid = config_parse(&file.items, &file.parsed, &ignored) == RC_OK;
@@ -84,11 +84,12 @@ static void check_names(const struct cluster_config *cfg)
 	static const char *const keys[] = { "id", "uname", "rsc", "node" };
 	static const char rule[] = "a name must not begin with \"-\" or contain control characters";
 
-	for (xmlNode *x = cfg->configuration; x != NULL; x = cibxml_walk(cfg->configuration, x)) {
+	for (xmlNode *x = cfg->configuration; x != nullptr;
+	     x = cibxml_walk(cfg->configuration, x)) {
 		for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {
 			const char *name = cibxml_attribute(x, keys[i]);
 
-			if (name != NULL && !text_is_usable(name))
+			if (name != nullptr && !text_is_usable(name))
 				crm_end(COMMAND_FAILED, "the CIB's <%s id=\"%s\">: %s=\"%s\": %s",
 					(const char *)x->name, cibxml_id(x), keys[i], name, rule);
 		}
@@ -96,7 +97,7 @@ static void check_names(const struct cluster_config *cfg)
 	for (ARRAY_EACH(n, cfg->node)) {
 		const char *name = n->corosync_name;
 
-		if (name != NULL && !text_is_usable(name))
+		if (name != nullptr && !text_is_usable(name))
 			crm_end(COMMAND_FAILED, "corosync.conf: nodelist.node.name = %s: %s", name,
 				rule);
 	}
@@ -108,7 +109,7 @@ struct cluster_config *crm_open(const char *cib, const char *config, bool newest
 	const char *variable = cibprograms_clear();
 
 	/* Whoever has set such a variable does not expect the live CIB to change. */
-	if (cib == NULL && variable != NULL)
+	if (cib == nullptr && variable != nullptr)
 		crm_end(COMMAND_UNSAFE,
 			"%s is set, but this command would use the live CIB: unset that variable, "
 			"or give --cib FILE",

@@ -13,7 +13,7 @@ xmlNode *dom_next(const xmlNode *root, const xmlNode *after, const char *name)
 {
 	xmlNode *x = cibxml_walk(root, after);
 
-	while (x != NULL && !cibxml_is(x, name))
+	while (x != nullptr && !cibxml_is(x, name))
 		x = cibxml_walk(root, x);
 	return x;
 }
@@ -27,16 +27,16 @@ xmlNode *dom_find_with(xmlNode *root, const char *attribute, const char *value)
 {
 	xmlNode *x = root;
 
-	while (x != NULL && !cibxml_has(x, attribute, value))
+	while (x != nullptr && !cibxml_has(x, attribute, value))
 		x = cibxml_walk(root, x);
 	return x;
 }
 
 xmlNode *dom_add_with(xmlNode *parent, const char *name, const char *const attributes[])
 {
-	xmlNode *x = xmlNewChild(parent, NULL, dom_text(name), NULL);
+	xmlNode *x = xmlNewChild(parent, nullptr, dom_text(name), nullptr);
 
-	for (; *attributes != NULL; attributes += 2)
+	for (; *attributes != nullptr; attributes += 2)
 		cibxml_set(x, attributes[0], attributes[1]);
 	return x;
 }

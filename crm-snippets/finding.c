@@ -28,7 +28,7 @@ void finding_add_id(struct findings *all, const char *xml_id)
 	for (ARRAY_EACH(known, f->xml_id))
 		if (g_strcmp0(*known, xml_id) == 0)
 			return;
-	if (xml_id != NULL)
+	if (xml_id != nullptr)
 		*ARRAY_APPEND(f->xml_id) = text_copy(xml_id);
 }
 
@@ -61,7 +61,7 @@ static void print_text(const struct findings *all)
 	for (ARRAY_EACH(f, all->finding)) {
 		(void)printf("%s: %s\n  at:     %s\n  reason: %s\n  remedy: %s\n",
 			     severity_words[f->severity], f->rule,
-			     f->xml_id != NULL ? finding_ids(f) : "-", f->reason, f->remedy);
+			     f->xml_id != nullptr ? finding_ids(f) : "-", f->reason, f->remedy);
 	}
 	(void)printf("%zu errors, %zu warnings, %zu notes\n", finding_count(all, SEVERITY_ERROR),
 		     finding_count(all, SEVERITY_WARNING), finding_count(all, SEVERITY_INFO));
@@ -90,16 +90,16 @@ static void print_json(const struct findings *all)
 {
 	struct emit e;
 
-	emit_begin(&e, FORM_JSON, stdout, NULL);
-	emit_object(&e, NULL);
+	emit_begin(&e, FORM_JSON, stdout, nullptr);
+	emit_object(&e, nullptr);
 	emit_list(&e, "findings");
 	for (ARRAY_EACH(f, all->finding)) {
-		emit_object(&e, NULL);
+		emit_object(&e, nullptr);
 		emit_text(&e, "rule", f->rule);
 		emit_text(&e, "severity", severity_words[f->severity]);
 		emit_list(&e, "xml_ids");
 		for (ARRAY_EACH(id, f->xml_id))
-			emit_text(&e, NULL, *id);
+			emit_text(&e, nullptr, *id);
 		emit_close(&e);
 		emit_text(&e, "reason", f->reason);
 		emit_text(&e, "remedy", f->remedy);
@@ -115,18 +115,18 @@ static void print_json(const struct findings *all)
 static void print_xml(const struct findings *all)
 {
 	xmlDoc *doc = xmlNewDoc(dom_text("1.0"));
-	xmlNode *root = xmlNewNode(NULL, dom_text("qarb-result"));
+	xmlNode *root = xmlNewNode(nullptr, dom_text("qarb-result"));
 
 	xmlDocSetRootElement(doc, root);
 	cibxml_set(root, "request", "qarb-crm check");
 	for (ARRAY_EACH(f, all->finding)) {
 		xmlNode *x = dom_add(root, "finding", "rule", f->rule, "severity",
-				     severity_words[f->severity], NULL);
+				     severity_words[f->severity], nullptr);
 
 		for (ARRAY_EACH(id, f->xml_id))
-			dom_add(x, "element", "xml-id", *id, NULL);
-		xmlNewTextChild(x, NULL, dom_text("reason"), dom_text(f->reason));
-		xmlNewTextChild(x, NULL, dom_text("remedy"), dom_text(f->remedy));
+			dom_add(x, "element", "xml-id", *id, nullptr);
+		xmlNewTextChild(x, nullptr, dom_text("reason"), dom_text(f->reason));
+		xmlNewTextChild(x, nullptr, dom_text("remedy"), dom_text(f->remedy));
 	}
 	(void)xmlDocFormatDump(stdout, doc, 1);
 	xmlFreeDoc(doc);

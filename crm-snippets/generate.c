@@ -16,7 +16,7 @@ static const char *without_feature_set(const char *text)
 	xmlNode *cib = dom_find_with(patch, "crm_feature_set", "3.1.0");
 	xmlBuffer *buffer = xmlBufferCreate();
 
-	if (cib != NULL && xmlUnsetProp(cib, dom_text("crm_feature_set")) == 0 &&
+	if (cib != nullptr && xmlUnsetProp(cib, dom_text("crm_feature_set")) == 0 &&
 	    xmlNodeDump(buffer, patch->doc, patch, 0, 1) >= 0)
 		text = text_make("%s\n", (const char *)xmlBufferContent(buffer));
 	xmlBufferFree(buffer);
@@ -29,12 +29,12 @@ static const char *without_feature_set(const char *text)
 static const char *apply_patch(xmlNode *old, xmlNode *next, bool versioned)
 {
 	struct cibprograms_call command = { PROGRAM_CRM_DIFF,
-					    .args = { "--original", NULL, "--new", NULL,
-						      versioned ? NULL : "--no-version" } };
+					    .args = { "--original", nullptr, "--new", nullptr,
+						      versioned ? nullptr : "--no-version" } };
 	long long epoch = cibvalue_number(cibxml_attribute(old, "epoch"), 0);
 	/* If a CIB has no feature set, crm_diff prints the whole CIB, which cibadmin may reject. So
 	 * add one for the comparison, and remove it from the patch. */
-	bool lent = cibxml_attribute(old, "crm_feature_set") == NULL;
+	bool lent = cibxml_attribute(old, "crm_feature_set") == nullptr;
 	const char *text;
 	int rc;
 
@@ -56,8 +56,8 @@ static const char *apply_patch(xmlNode *old, xmlNode *next, bool versioned)
 	return lent ? without_feature_set(text) : text;
 }
 
-/* in: cib, a file, or NULL for the live CIB; flags, RUNNER_CHANGES unless it is a copy; what, the
- * error message. returns: false if the CIB has changed since we read it. */
+/* in: cib, a file, or nullptr for the live CIB; flags, RUNNER_CHANGES unless it is a copy; what,
+ * the error message. returns: false if the CIB has changed since we read it. */
 static bool run_patch(const char *cib, const char *patch, unsigned int flags, const char *what)
 {
 	const struct cibprograms_call command = { PROGRAM_CIBADMIN,
@@ -105,7 +105,7 @@ static void try_on_copy(const xmlNode *cib, const char *patch)
 		const char *line = text_before(rest, "\n");
 
 		rest += strlen(line) + (rest[strlen(line)] != 0);
-		if (strstr(before, line) != NULL)
+		if (strstr(before, line) != nullptr)
 			continue;
 		runner_complain(line);
 		crm_end(COMMAND_FAILED, "crm_verify rejects the changed CIB: nothing was changed");
@@ -113,14 +113,14 @@ static void try_on_copy(const xmlNode *cib, const char *patch)
 }
 
 /* Verify the patch on a copy, then apply it. Exits if the patch is rejected.
- * in: path, the CIB file, or NULL for the live CIB.
+ * in: path, the CIB file, or nullptr for the live CIB.
  * returns: false if the CIB has changed since `old` was read. A change of the status counts too. */
 static bool apply_plan(const char *path, xmlNode *old, xmlNode *next)
 {
 	xmlNode *patch = cibxml_parse(apply_patch(old, next, true));
 	const char *file;
 
-	if (patch == NULL)
+	if (patch == nullptr)
 		crm_end(COMMAND_FAILED, "crm_diff did not print a patch");
 	file = scratch_save(patch);
 	cibxml_free(patch);
@@ -172,9 +172,9 @@ static const char *describe_change(const struct plan *p, const struct plan_chang
 				   enum format form)
 {
 	const char *id = text_word(c->id), *score = cluster_score_text(c->score);
-	const char *rsc = text_word(c->rsc != NULL ? c->rsc : p->rsc);
-	const char *node = text_word(c->node != NULL ? c->node : "");
-	const char *more = c->discovery != NULL
+	const char *rsc = text_word(c->rsc != nullptr ? c->rsc : p->rsc);
+	const char *node = text_word(c->node != nullptr ? c->node : "");
+	const char *more = c->discovery != nullptr
 				   ? text_make(" resource-discovery=%s", text_word(c->discovery))
 				   : "";
 	bool crm = form == FORMAT_CRMSH;
@@ -197,9 +197,9 @@ static const char *describe_change(const struct plan *p, const struct plan_chang
 		return text_make("%s delete %s", crm ? "crm configure" : "pcs constraint", id);
 	case PLAN_SET_STICKINESS:
 		print_line(form, text_line("%s: resource-stickiness becomes %s%s", rsc, score,
-					   c->before != NULL ? text_make(" instead of %s",
-									 text_word(c->before))
-							     : ""));
+					   c->before != nullptr ? text_make(" instead of %s",
+									    text_word(c->before))
+								: ""));
 		return text_make(crm ? "crm resource meta %s set resource-stickiness %s"
 				     : "pcs resource meta %s resource-stickiness=%s",
 				 rsc, score);
@@ -210,10 +210,10 @@ static const char *describe_change(const struct plan *p, const struct plan_chang
 static void check_crmsh_names(const struct plan *p)
 {
 	for (ARRAY_EACH(c, p->change)) {
-		const char *const names[] = { c->id, c->node, c->rsc != NULL ? c->rsc : p->rsc };
+		const char *const names[] = { c->id, c->node, c->rsc != nullptr ? c->rsc : p->rsc };
 
 		for (size_t k = 0; k < ARRAY_SIZE(names); k++)
-			if (names[k] != NULL && !text_suits_crmsh(names[k]))
+			if (names[k] != nullptr && !text_suits_crmsh(names[k]))
 				crm_end(COMMAND_FAILED,
 					"crmsh cannot handle the name %s: use --format=pcs, "
 					"--format=xml or --apply",
@@ -229,13 +229,13 @@ static void print_commands(struct cluster_config *cfg, const struct plan *p, enu
 	const char *harm = paste_find_harm(cfg, p), *patch = "";
 	char **lines;
 
-	if (harm == NULL) {
+	if (harm == nullptr) {
 		(void)fputs(commands, stdout);
 		return;
 	}
 	print_line(form, text_line("single commands %s, so one patch makes all changes", harm));
 	lines = g_strsplit(apply_patch(cfg->cib, p->next.cib, false), "\n", 0);
-	for (char **line = lines; *line != NULL; line++)
+	for (char **line = lines; *line != nullptr; line++)
 		patch = text_make("%s%s", patch, g_strstrip(*line));
 	g_strfreev(lines);
 	(void)printf("cibadmin --patch --xml-text %s\n", text_word(patch));
@@ -250,7 +250,7 @@ static bool set_is_affected(const struct cluster_config *cfg, const struct plan 
 			continue;
 		if (cibxml_is(set->parent, "rsc_defaults"))
 			return true;
-		for (const xmlNode *x = cluster_resource(cfg, c->rsc); x != NULL; x = x->parent)
+		for (const xmlNode *x = cluster_resource(cfg, c->rsc); x != nullptr; x = x->parent)
 			if (x == set->parent || cibxml_template(cfg->by_id, x) == set->parent)
 				return true;
 	}
@@ -261,8 +261,8 @@ static bool set_is_affected(const struct cluster_config *cfg, const struct plan 
 static void warn_of_rules(const struct cluster_config *cfg, const struct plan *p, enum format form)
 {
 	for (DOM_EACH(set, cfg->configuration, "meta_attributes"))
-		if (cibxml_child(set, "rule") != NULL &&
-		    cibxml_pair_in_set(cfg->by_id, set, "resource-stickiness") != NULL &&
+		if (cibxml_child(set, "rule") != nullptr &&
+		    cibxml_pair_in_set(cfg->by_id, set, "resource-stickiness") != nullptr &&
 		    set_is_affected(cfg, p, set))
 			print_line(form,
 				   text_line("warning: this can override the stickiness that the "
@@ -277,7 +277,7 @@ static void print_plan(struct cluster_config *cfg, const struct plan *p, enum fo
 
 	if (form == FORMAT_CRMSH)
 		check_crmsh_names(p);
-	if (p->change == NULL)
+	if (p->change == nullptr)
 		print_line(form, text_line("%s already follows the policy: nothing to change",
 					   text_word(p->rsc)));
 	/* Pacemaker may notice that a move is due only at the next change of the CIB. */
@@ -286,22 +286,22 @@ static void print_plan(struct cluster_config *cfg, const struct plan *p, enum fo
 					   "change can set that off",
 					   text_word(cibxml_id(*x))));
 	warn_of_rules(cfg, p, form);
-	if (p->unusual != NULL)
+	if (p->unusual != nullptr)
 		print_line(form, text_line("avoids the usual stickiness: %s", p->unusual));
 	for (ARRAY_EACH(c, p->change))
 		commands = text_make("%s%s\n", commands, describe_change(p, c, form));
 	if (form == FORMAT_CRMSH || form == FORMAT_PCS)
 		print_commands(cfg, p, form, commands);
-	if (form == FORMAT_XML && p->change != NULL)
+	if (form == FORMAT_XML && p->change != nullptr)
 		(void)fputs(apply_patch(cfg->cib, p->next.cib, true), stdout);
 }
 
 int generate_main(int argc, char **argv)
 {
-	static const char *const policies[] = { "sticky", "follow-tie-breaker", NULL };
-	static const char *const formats[] = { "crmsh", "pcs", "xml", NULL };
-	const char *cib = NULL, *config = NULL;
-	const char *rsc = NULL, *prefer = NULL, *why;
+	static const char *const policies[] = { "sticky", "follow-tie-breaker", nullptr };
+	static const char *const formats[] = { "crmsh", "pcs", "xml", nullptr };
+	const char *cib = nullptr, *config = nullptr;
+	const char *rsc = nullptr, *prefer = nullptr, *why;
 	int policy = -1, format = FORMAT_CRMSH;
 	bool apply = false, done = false;
 	const struct command_option options[] = {
@@ -318,14 +318,14 @@ int generate_main(int argc, char **argv)
 		  .words = formats,
 		  .allowed = "crmsh, pcs or xml" },
 		{ .name = "apply", .flag = &apply },
-		{ .name = NULL },
+		{ .name = nullptr },
 	};
-	const struct command_line line = { "generate", generate_help, options, 0, 0, NULL };
+	const struct command_line line = { "generate", generate_help, options, 0, 0, nullptr };
 	int code = command_read(&line, &argc, &argv);
 
 	if (code != COMMAND_GO_ON)
 		return code;
-	if (rsc == NULL || policy < 0)
+	if (rsc == nullptr || policy < 0)
 		return command_refuse(
 			COMMAND_USAGE,
 			"--resource and --policy are required (see 'qarb-crm generate --help')");
@@ -344,7 +344,7 @@ int generate_main(int argc, char **argv)
 		if (attempt > 1)
 			crm_message("the CIB has changed in the meantime: trying again");
 		cfg = crm_open(cib, config, false);
-		if (cfg->corosync == NULL)
+		if (cfg->corosync == nullptr)
 			crm_end(COMMAND_FAILED, "/etc/corosync/corosync.conf: not found; specify "
 						"another file with --config");
 		if (trial_is_too_large(cfg))
@@ -353,11 +353,11 @@ int generate_main(int argc, char **argv)
 				"is %s",
 				trial_limit_text());
 		why = plan_make(cfg, &p);
-		if (why != NULL)
+		if (why != nullptr)
 			crm_end(COMMAND_UNSAFE, "refused: %s%s", why,
-				p.instead != NULL ? text_make("; %s", p.instead) : "");
+				p.instead != nullptr ? text_make("; %s", p.instead) : "");
 		print_plan(cfg, &p, apply ? FORMAT_NONE : (enum format)format);
-		done = !apply || p.change == NULL || apply_plan(cib, cfg->cib, p.next.cib);
+		done = !apply || p.change == nullptr || apply_plan(cib, cfg->cib, p.next.cib);
 		plan_free(&p);
 	}
 	return COMMAND_DONE;

@@ -25,7 +25,7 @@ static const struct command_choice main_commands[] = {
 	{ "check", check_main },
 	{ "generate", generate_main },
 	{ "failback", failback_main },
-	{ NULL, NULL },
+	{ nullptr, nullptr },
 };
 
 int main(int argc, char **argv)
@@ -34,7 +34,7 @@ int main(int argc, char **argv)
 
 	command_program = "qarb-crm";
 	/* Make libcrmcommon log only errors. */
-	(void)crm_log_init("qarb-crm", LOG_ERR, FALSE, FALSE, 0, NULL, TRUE);
+	(void)crm_log_init("qarb-crm", LOG_ERR, FALSE, FALSE, 0, nullptr, TRUE);
 	code = command_choose(main_commands, "", main_help, argc, argv);
 	return command_end(code);
 }

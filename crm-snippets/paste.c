@@ -9,8 +9,8 @@ static bool has_plain_meta(xmlNode *rsc)
 {
 	xmlNode *set = cibxml_child(rsc, "meta_attributes");
 
-	return !cibxml_is(rsc, "bundle") && cibxml_next(set) == NULL &&
-	       cibxml_attribute(set, "score") == NULL;
+	return !cibxml_is(rsc, "bundle") && cibxml_next(set) == nullptr &&
+	       cibxml_attribute(set, "score") == nullptr;
 }
 
 /* When pcs adds a location, it deletes all others of that resource and node. */
@@ -23,7 +23,7 @@ static bool shares_node(const struct plan *p, const struct plan_change *c)
 	return false;
 }
 
-/* Make one change in a copy of the CIB. returns: why no command can make it, or NULL. */
+/* Make one change in a copy of the CIB. returns: why no command can make it, or nullptr. */
 static const char *paste_change(const struct plan *p, const struct plan_change *c, xmlNode *cib)
 {
 	xmlNode *old;
@@ -38,9 +38,9 @@ static const char *paste_change(const struct plan *p, const struct plan_change *
 	case PLAN_REMOVE_LOCATION:
 		old = dom_find_with(dom_find(cib, "constraints"), "id", c->id);
 		/* The upgrade to a newer schema splits a constraint that has several rules. */
-		if (old == NULL)
+		if (old == nullptr)
 			return "cannot be simulated";
-		if (plan_discovery_of(old) != NULL)
+		if (plan_discovery_of(old) != nullptr)
 			return text_make("would lift the resource-discovery of %s for a while",
 					 c->id);
 		cibxml_remove(old);
@@ -51,10 +51,10 @@ static const char *paste_change(const struct plan *p, const struct plan_change *
 		simulate_set_location(&p->next, cib, p->rsc, c->node, c->score);
 		break;
 	}
-	return NULL;
+	return nullptr;
 }
 
-/* returns: the first operation on a service that this CIB causes, or NULL. */
+/* returns: the first operation on a service that this CIB causes, or nullptr. */
 static const char *first_operation(const struct cluster_config *cfg, const xmlNode *cib)
 {
 	struct trial_step s = { .event = TRIAL_START };
@@ -62,22 +62,22 @@ static const char *first_operation(const struct cluster_config *cfg, const xmlNo
 	(void)trial_step(cfg, cibxml_copy(cib), &s);
 	trial_step_free(&s);
 	for (ARRAY_EACH(op, s.operation))
-		if (op->primitive == NULL || cluster_has_service(cfg, op->primitive))
+		if (op->primitive == nullptr || cluster_has_service(cfg, op->primitive))
 			return text_make("would %s", transition_text(op));
-	return NULL;
+	return nullptr;
 }
 
 const char *paste_find_harm(struct cluster_config *cfg, const struct plan *p)
 {
 	xmlNode *cib = scratch_read(trial_of(cfg)->step[0].cib);
 	size_t count = array_count(p->change);
-	const char *harm = NULL;
+	const char *harm = nullptr;
 
-	for (size_t i = 0; i < count && harm == NULL; i++) {
+	for (size_t i = 0; i < count && harm == nullptr; i++) {
 		trial_progress("simulating each command", i, count);
 		harm = paste_change(p, &p->change[i], cib);
 		/* The result of the last command is the plan, which was judged already. */
-		if (harm == NULL && i + 1 < count)
+		if (harm == nullptr && i + 1 < count)
 			harm = first_operation(cfg, cib);
 	}
 	trial_progress("", 0, 0);

@@ -7,28 +7,28 @@
 
 /* Choose the set in which to store a meta attribute. Prefer the set that contains the nvpair
  * xml_id, and otherwise take a set without a rule.
- * returns: NULL if there is no such set, or if a shared set (id-ref) would override it. */
+ * returns: nullptr if there is no such set, or if a shared set (id-ref) would override it. */
 static xmlNode *own_set(xmlNode *rsc, const char *xml_id)
 {
-	xmlNode *first = NULL;
+	xmlNode *first = nullptr;
 	bool shared = false;
 
 	for (CIBXML_EACH(x, rsc, "meta_attributes")) {
-		if (cibxml_attribute(x, "id-ref") != NULL ||
-		    dom_find_with(x, "id-ref", xml_id) != NULL)
+		if (cibxml_attribute(x, "id-ref") != nullptr ||
+		    dom_find_with(x, "id-ref", xml_id) != nullptr)
 			shared = true;
-		else if (dom_find_with(x, "id", xml_id) != NULL)
+		else if (dom_find_with(x, "id", xml_id) != nullptr)
 			return x;
-		else if (first == NULL && dom_find(x, "rule") == NULL)
+		else if (first == nullptr && dom_find(x, "rule") == nullptr)
 			first = x;
 	}
-	return shared && xml_id != NULL ? NULL : first;
+	return shared && xml_id != nullptr ? nullptr : first;
 }
 
 /* returns: id, with a prefix if the new CIB already uses it. */
 static const char *plan_unused_id(const struct plan *p, const char *id)
 {
-	while (cibxml_find(p->next.by_id, id) != NULL)
+	while (cibxml_find(p->next.by_id, id) != nullptr)
 		id = text_make("qarb-%s", id);
 	return id;
 }
@@ -38,22 +38,22 @@ static xmlNode *add_set(const struct plan *p, xmlNode *rsc)
 {
 	const char *id = text_make("%s-meta_attributes", cibxml_id(rsc));
 
-	if (cibxml_child(rsc, "meta_attributes") != NULL)
+	if (cibxml_child(rsc, "meta_attributes") != nullptr)
 		return dom_add(rsc, "meta_attributes", "id",
 			       plan_unused_id(p, text_make("qarb-%s", id)), "score", "INFINITY",
-			       NULL);
-	return dom_add(rsc, "meta_attributes", "id", plan_unused_id(p, id), NULL);
+			       nullptr);
+	return dom_add(rsc, "meta_attributes", "id", plan_unused_id(p, id), nullptr);
 }
 
 /* returns: the set's nvpair for resource-stickiness, which is created if necessary. */
 static xmlNode *find_pair(const struct plan *p, xmlNode *set, const char *rsc)
 {
 	for (CIBXML_EACH(x, set, "nvpair"))
-		if (cibxml_has(x, "name", "resource-stickiness") && cibxml_id(x) != NULL)
+		if (cibxml_has(x, "name", "resource-stickiness") && cibxml_id(x) != nullptr)
 			return x;
 	return dom_add(set, "nvpair", "id",
 		       plan_unused_id(p, text_make("qarb-%s-resource-stickiness", rsc)), "name",
-		       "resource-stickiness", NULL);
+		       "resource-stickiness", nullptr);
 }
 
 /* Set the stickiness on rsc itself, unless it already has that value. */
@@ -63,10 +63,10 @@ static void set_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 	const char *before = cluster_own_meta(&p->next, rsc, "resource-stickiness", &before_id);
 	xmlNode *set, *pair;
 
-	if (before != NULL && cibvalue_score(before) == wanted)
+	if (before != nullptr && cibvalue_score(before) == wanted)
 		return;
 	set = own_set(rsc, before_id);
-	pair = find_pair(p, set != NULL ? set : add_set(p, rsc), cibxml_id(rsc));
+	pair = find_pair(p, set != nullptr ? set : add_set(p, rsc), cibxml_id(rsc));
 	*ARRAY_APPEND(p->change) = (struct plan_change){
 		.kind = PLAN_SET_STICKINESS,
 		.id = cibxml_id(pair),
@@ -89,28 +89,28 @@ static void plan_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 	for (DOM_EACH(member, rsc, "primitive")) {
 		xmlNode *holder = member;
 
-		while (holder != rsc &&
-		       cluster_own_meta(&p->next, holder, "resource-stickiness", NULL) == NULL)
+		while (holder != rsc && cluster_own_meta(&p->next, holder, "resource-stickiness",
+							 nullptr) == nullptr)
 			holder = holder->parent;
 		set_stickiness(p, holder, wanted);
 	}
 }
 
-/* returns: NULL if every new stickiness takes effect, or else the reason to refuse the plan. */
+/* returns: nullptr if every new stickiness takes effect, or else the reason to refuse the plan. */
 static const char *plan_check_stickiness(const struct plan *p)
 {
 	for (ARRAY_EACH(c, p->change)) {
 		const char *now = cluster_own_meta(&p->next, cluster_resource(&p->next, c->rsc),
-						   "resource-stickiness", NULL);
+						   "resource-stickiness", nullptr);
 
-		if (c->kind == PLAN_SET_STICKINESS && now != NULL &&
+		if (c->kind == PLAN_SET_STICKINESS && now != nullptr &&
 		    cibvalue_score(now) != c->score)
 			return text_make(
 				"the stickiness of %s would stay %s: a set of meta attributes that "
 				"is shared or has a higher score overrides it",
 				c->rsc, now);
 	}
-	return NULL;
+	return nullptr;
 }
 
 /* ---- the locations, and the whole plan ---- */
@@ -125,7 +125,7 @@ enum {
 struct preference {
 	size_t count, preferred;
 	const char *node[PLAN_NODES_MAX];
-	const char *discovery[PLAN_NODES_MAX]; /* NULL for the default */
+	const char *discovery[PLAN_NODES_MAX]; /* nullptr for the default */
 	xmlNode **anchor; /* the resources whose stickiness must outweigh these scores */
 };
 
@@ -156,7 +156,7 @@ static void preference_by_tie(const struct cluster_config *cfg, struct preferenc
 	}
 }
 
-static _Noreturn void refuse_unknown_node(const struct cluster_config *cfg, const char *name)
+[[noreturn]] static void refuse_unknown_node(const struct cluster_config *cfg, const char *name)
 {
 	const char *known = "";
 
@@ -173,7 +173,7 @@ static void preference_by_list(const struct cluster_config *cfg, const char *lis
 		const char *name = text_before(list, ",");
 		const struct cluster_node *n = cluster_find_node(cfg, name);
 
-		if (n == NULL)
+		if (n == nullptr)
 			refuse_unknown_node(cfg, name);
 		for (size_t i = 0; i < w->count; i++)
 			if (w->node[i] == n->name)
@@ -194,7 +194,7 @@ static void preference_allowed(struct cluster_config *cfg, const struct plan *p,
 	for (size_t i = 0; i < w->count; i++) {
 		if (scores_on(list, w->node[i]) >= 0)
 			w->node[n++] = w->node[i];
-		else if (p->prefer != NULL)
+		else if (p->prefer != nullptr)
 			crm_end(COMMAND_UNSAFE, "refused: --prefer names %s, where %s may not run",
 				w->node[i], p->rsc);
 	}
@@ -208,7 +208,8 @@ static const char *location_id(const struct plan *p, const char *node)
 	char *id = text_make("qarb-%s-%s-%s", p->promoted ? "promoted" : "location", p->rsc, node);
 
 	for (char *c = id; *c != 0; c++)
-		if ((unsigned char)*c < 0x80 && !g_ascii_isalnum(*c) && strchr("._-", *c) == NULL)
+		if ((unsigned char)*c < 0x80 && !g_ascii_isalnum(*c) &&
+		    strchr("._-", *c) == nullptr)
 			*c = '.';
 	return plan_unused_id(p, id);
 }
@@ -217,7 +218,7 @@ const char *plan_discovery_of(const xmlNode *constraint)
 {
 	const char *value = cibxml_attribute(constraint, "resource-discovery");
 
-	return value != NULL && strcmp(value, "always") != 0 ? value : NULL;
+	return value != nullptr && strcmp(value, "always") != 0 ? value : nullptr;
 }
 
 /* Is this a fixed preference for this resource and role, which the plan replaces? Bans, rules on
@@ -227,9 +228,10 @@ static bool is_replaced(xmlNode *constraint, const struct plan *p)
 	bool promoted = false;
 
 	if (!cibxml_has(constraint, "rsc", p->rsc) || move_leftover_is(constraint) ||
-	    (plan_discovery_of(constraint) != NULL && cibxml_attribute(constraint, "node") == NULL))
+	    (plan_discovery_of(constraint) != nullptr &&
+	     cibxml_attribute(constraint, "node") == nullptr))
 		return false;
-	for (xmlNode *x = constraint; x != NULL; x = cibxml_walk(constraint, x)) {
+	for (xmlNode *x = constraint; x != nullptr; x = cibxml_walk(constraint, x)) {
 		bool fixed = x == constraint || cibxml_is(x, "rule") ||
 			     cibxml_has(x, "attribute", "#uname");
 
@@ -246,14 +248,14 @@ static void preference_keep(const struct cluster_config *cfg, const struct plan 
 			    struct preference *w)
 {
 	bool opt_in = !p->promoted &&
-		      cibvalue_truth(cluster_property(cfg, "symmetric-cluster", NULL)) == 0;
+		      cibvalue_truth(cluster_property(cfg, "symmetric-cluster", nullptr)) == 0;
 
 	for (CIBXML_EACH(old, cfg->constraints, "rsc_location")) {
 		const char *node = cibxml_attribute(old, "node"),
 			   *discovery = plan_discovery_of(old);
 		size_t i = 0;
 
-		if (node == NULL || !is_replaced(old, p) || (discovery == NULL && !opt_in))
+		if (node == nullptr || !is_replaced(old, p) || (discovery == nullptr && !opt_in))
 			continue;
 		while (i < w->count && !cluster_same_name(node, w->node[i]))
 			i++;
@@ -261,17 +263,19 @@ static void preference_keep(const struct cluster_config *cfg, const struct plan 
 			continue;
 		if (i == w->count)
 			w->node[w->count++] = node;
-		if (w->discovery[i] == NULL || cibxml_has(old, "resource-discovery", "exclusive"))
+		if (w->discovery[i] == nullptr ||
+		    cibxml_has(old, "resource-discovery", "exclusive"))
 			w->discovery[i] = discovery;
 	}
 }
 
-/* pcs writes a location for a role as a rule. returns: the only node that it scores, or NULL. */
+/* pcs writes a location for a role as a rule. returns: the only node that it scores, or nullptr. */
 static const char *location_node(xmlNode *constraint)
 {
 	const xmlNode *test = dom_find(constraint, "expression");
 
-	if (cibxml_has(test, "operation", "eq") && dom_next(constraint, test, "expression") == NULL)
+	if (cibxml_has(test, "operation", "eq") &&
+	    dom_next(constraint, test, "expression") == nullptr)
 		return cibxml_attribute(test, "value");
 	return cibxml_attribute(constraint, "node");
 }
@@ -283,12 +287,12 @@ static size_t preference_index(xmlNode *constraint, const struct plan *p,
 {
 	const xmlNode *rule = cibxml_child(constraint, "rule");
 	const char *node = location_node(constraint);
-	const char *score = cibxml_attribute(rule != NULL ? rule : constraint, "score");
+	const char *score = cibxml_attribute(rule != nullptr ? rule : constraint, "score");
 	size_t i = 0;
 
-	while (i < w->count && (score == NULL || !cluster_same_name(node, w->node[i]) ||
+	while (i < w->count && (score == nullptr || !cluster_same_name(node, w->node[i]) ||
 				cibvalue_score(score) != preference_score(p, w, i) ||
-				(w->discovery[i] != NULL &&
+				(w->discovery[i] != nullptr &&
 				 !cibxml_has(constraint, "resource-discovery", w->discovery[i]))))
 		i++;
 	return i;
@@ -300,7 +304,7 @@ static void plan_locations(struct plan *p, const struct preference *w)
 	xmlNode *section = p->next.constraints, *next;
 	bool kept[PLAN_NODES_MAX] = { false };
 
-	for (xmlNode *old = cibxml_child(section, "rsc_location"); old != NULL; old = next) {
+	for (xmlNode *old = cibxml_child(section, "rsc_location"); old != nullptr; old = next) {
 		size_t place = preference_index(old, p, w);
 
 		next = cibxml_next(old);
@@ -315,7 +319,7 @@ static void plan_locations(struct plan *p, const struct preference *w)
 		cibxml_remove(old);
 	}
 	cluster_load(&p->next);
-	for (size_t i = 0; i < w->count && section != NULL; i++) {
+	for (size_t i = 0; i < w->count && section != nullptr; i++) {
 		struct plan_change c = { .kind = PLAN_ADD_LOCATION,
 					 .id = location_id(p, w->node[i]),
 					 .node = w->node[i],
@@ -326,12 +330,12 @@ static void plan_locations(struct plan *p, const struct preference *w)
 		if (kept[i])
 			continue;
 		*ARRAY_APPEND(p->change) = c;
-		x = dom_add(section, "rsc_location", "id", c.id, "rsc", p->rsc, NULL);
+		x = dom_add(section, "rsc_location", "id", c.id, "rsc", p->rsc, nullptr);
 		if (p->promoted)
 			cibxml_set(x, "role", p->role);
 		cibxml_set(x, "node", c.node);
 		cibxml_set(x, "score", cluster_score_text(c.score));
-		if (c.discovery != NULL)
+		if (c.discovery != nullptr)
 			cibxml_set(x, "resource-discovery", c.discovery);
 		cluster_load(&p->next);
 	}
@@ -369,7 +373,7 @@ static void change_copy(const struct cluster_config *cfg, struct plan *p,
 			const struct preference *w, int stickiness, bool lowers)
 {
 	plan_free(p);
-	p->change = NULL;
+	p->change = nullptr;
 	p->next = (struct cluster_config){
 		.cib = xmlDocGetRootElement(xmlCopyDoc(cfg->cib->doc, 1)), .corosync = cfg->corosync
 	};
@@ -389,11 +393,11 @@ static void change_copy(const struct cluster_config *cfg, struct plan *p,
 static const char *check_allowed(struct cluster_config *from, struct cluster_config *to,
 				 const char *harm)
 {
-	for (xmlNode *x = from->resources->children; x != NULL; x = x->next) {
+	for (xmlNode *x = from->resources->children; x != nullptr; x = x->next) {
 		xmlNode *same = cluster_resource(to, cibxml_id(x));
 		const struct score *was, *is;
 
-		if (same == NULL)
+		if (same == nullptr)
 			continue;
 		was = scores_of(from, x, false);
 		is = scores_of(to, same, false);
@@ -402,39 +406,41 @@ static const char *check_allowed(struct cluster_config *from, struct cluster_con
 				return text_make("%s would %s on %s", cibxml_id(x), harm,
 						 score->node);
 	}
-	return NULL;
+	return nullptr;
 }
 
-/* The new CIB must not contradict the arbiter. returns: the reason to refuse the plan, or NULL. */
+/* The new CIB must not contradict the arbiter. returns: the reason to refuse the plan, or
+ * nullptr. */
 static const char *check_plan(struct cluster_config *cfg, struct plan *p)
 {
 	xmlNode *rsc = cluster_resource(&p->next, p->rsc);
-	struct findings all = { .finding = NULL };
+	struct findings all = { .finding = nullptr };
 	const char *why = check_allowed(&p->next, cfg, "become allowed");
 
-	if (why == NULL)
+	if (why == nullptr)
 		why = check_allowed(cfg, &p->next, "no longer be allowed");
 	infinity_check_service(&p->next, rsc, &all);
 	/* Services that are spread over the nodes on purpose may stay where they are. */
-	if (p->policy != PLAN_STICKY || p->prefer != NULL || !tie_breaker_is_shared(&p->next))
+	if (p->policy != PLAN_STICKY || p->prefer != nullptr || !tie_breaker_is_shared(&p->next))
 		tie_breaker_check_service(&p->next, rsc, &all);
-	if (why == NULL && all.finding != NULL) {
+	if (why == nullptr && all.finding != nullptr) {
 		why = text_make("%s (%s)", all.finding[0].reason,
-				all.finding[0].xml_id != NULL ? finding_ids(&all.finding[0])
-							      : "no location constraint allows it");
+				all.finding[0].xml_id != nullptr
+					? finding_ids(&all.finding[0])
+					: "no location constraint allows it");
 		p->instead = all.finding[0].remedy;
 	}
 	return why;
 }
 
-/* returns: the first harmful effect of the plan in a simulation, or NULL. */
+/* returns: the first harmful effect of the plan in a simulation, or nullptr. */
 static const char *find_harm(struct cluster_config *cfg, struct plan *p, const struct preference *w,
 			     int stickiness)
 {
-	xmlNode *service = cluster_outermost(cluster_resource(cfg, p->rsc)), **changed = NULL;
+	xmlNode *service = cluster_outermost(cluster_resource(cfg, p->rsc)), **changed = nullptr;
 	const char *harm = trial_find_harm(cfg, &p->next, cibxml_id(service));
 
-	if (harm != NULL)
+	if (harm != nullptr)
 		return harm;
 	*ARRAY_APPEND(changed) = service;
 	for (ARRAY_EACH(x, w->anchor))
@@ -468,33 +474,33 @@ static const char *search_stickiness(struct cluster_config *cfg, struct plan *p,
 
 		change_copy(cfg, p, w, values[i], i != 0);
 		harm = plan_check_stickiness(p);
-		if (harm == NULL && i == 0)
+		if (harm == nullptr && i == 0)
 			harm = check_plan(cfg, p);
-		if (harm != NULL)
+		if (harm != nullptr)
 			return harm;
 		if (!outweighs_scores(p, w))
 			continue;
 		harm = find_harm(cfg, p, w, values[i]);
-		if (harm == NULL)
-			return NULL;
+		if (harm == nullptr)
+			return nullptr;
 		p->late = p->until_ms != 0 && trial_cpu_ms() > p->until_ms;
 		if (p->late)
 			return harm;
 		/* Report why a high stickiness fails. Lower values only cause more moves. */
-		if (p->unusual == NULL)
+		if (p->unusual == nullptr)
 			p->unusual = harm;
 	}
 	if (p->policy == PLAN_STICKY)
 		p->instead = stickiness_of_others(cfg, cluster_resource(cfg, service));
-	return p->unusual != NULL ? p->unusual : "no stickiness outweighs the scores";
+	return p->unusual != nullptr ? p->unusual : "no stickiness outweighs the scores";
 }
 
 const char *plan_make(struct cluster_config *cfg, struct plan *p)
 {
 	xmlNode *old = cluster_resource(cfg, p->rsc);
-	struct preference w = { 0 };
+	struct preference w = {};
 
-	if (old == NULL)
+	if (old == nullptr)
 		crm_end(COMMAND_FAILED, "the CIB has no resource '%s'", p->rsc);
 	if (cluster_agent_has(cfg, dom_find(old, "primitive"), "class", "stonith"))
 		return text_make("%s is a fence device, so its location does not matter", p->rsc);
@@ -502,9 +508,9 @@ const char *plan_make(struct cluster_config *cfg, struct plan *p)
 	    old != dom_find(old->parent, "primitive"))
 		return text_make("%s runs where its group does: name %s", p->rsc,
 				 cibxml_id(old->parent));
-	if (p->prefer != NULL)
+	if (p->prefer != nullptr)
 		preference_by_list(cfg, p->prefer, &w);
-	else if (p->policy == PLAN_FOLLOW && cfg->model == NULL)
+	else if (p->policy == PLAN_FOLLOW && cfg->model == nullptr)
 		return "corosync.conf has no quorum device, so there is no tie_breaker to follow";
 	else if (p->policy == PLAN_FOLLOW)
 		preference_by_tie(cfg, &w);
@@ -514,7 +520,7 @@ const char *plan_make(struct cluster_config *cfg, struct plan *p)
 	p->promoted = cluster_is_promotable(cfg, old);
 	p->role = schema_has_promoted(cfg->cib) ? "Promoted" : "Master";
 	preference_find_anchors(cfg, p, &w);
-	if (w.preferred != 0 && w.anchor == NULL)
+	if (w.preferred != 0 && w.anchor == nullptr)
 		return text_make(
 			"a preference would move the promoted role of %s back when a node returns, "
 			"because no service is colocated with that role to keep it in place",
@@ -526,6 +532,6 @@ const char *plan_make(struct cluster_config *cfg, struct plan *p)
 
 void plan_free(struct plan *p)
 {
-	xmlHashFree(p->next.by_id, NULL);
+	xmlHashFree(p->next.by_id, nullptr);
 	cibxml_free(p->next.cib);
 }

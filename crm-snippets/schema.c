@@ -15,7 +15,7 @@ const char *schema_name(const xmlNode *cib)
 {
 	const char *name = cibxml_attribute(cib, "validate-with");
 
-	return name != NULL ? name : "none";
+	return name != nullptr ? name : "none";
 }
 
 bool schema_has_promoted(const xmlNode *cib)
@@ -31,7 +31,7 @@ void schema_upgrade(xmlNode **cib)
 #if __has_include(<crm/common/schemas.h>)
 	bool valid = pcmk_update_configured_schema(cib) == pcmk_rc_ok;
 #else /* before Pacemaker 2.1.8 */
-	bool valid = cli_config_update(cib, NULL, TRUE) != FALSE;
+	bool valid = cli_config_update(cib, nullptr, TRUE) != FALSE;
 #endif
 
 	if (!valid)

@@ -45,12 +45,12 @@ xmlNode *scratch_read(const char *path)
 {
 	xmlNode *root = cibxml_read(path);
 
-	if (root == NULL)
+	if (root == nullptr)
 		crm_end(COMMAND_FAILED, "%s: cannot be read", path);
 	return root;
 }
 
 void scratch_free(const char *path)
 {
-	(void)close((int)strtol(path + strlen(scratch_prefix), NULL, 10));
+	(void)close((int)strtol(path + strlen(scratch_prefix), nullptr, 10));
 }

@@ -18,7 +18,7 @@ void *memory_keep(size_t size)
 
 size_t array_count(const void *array)
 {
-	return array != NULL ? (size_t)((const uint64_t *)array)[-1] : 0;
+	return array != nullptr ? (size_t)((const uint64_t *)array)[-1] : 0;
 }
 
 void *array_grow(void *array, size_t size)
@@ -29,7 +29,7 @@ void *array_grow(void *array, size_t size)
 	/* The array is full if its count is 0 or a power of two. */
 	if ((count & (count - 1)) == 0)
 		grown = (uint64_t *)memory_keep(sizeof(*grown) + MAX(2 * count, 1) * size) + 1;
-	if (array != NULL && grown != array)
+	if (array != nullptr && grown != array)
 		memcpy(grown, array, count * size);
 	grown[-1] = count + 1;
 	return grown;
@@ -37,7 +37,7 @@ void *array_grow(void *array, size_t size)
 
 const char *text_copy(const char *text)
 {
-	return text != NULL ? text_make("%s", text) : NULL;
+	return text != nullptr ? text_make("%s", text) : nullptr;
 }
 
 bool text_same(const char *a, const char *b)
@@ -57,12 +57,12 @@ const char *text_join(const char *list, const char *separator, const char *item)
 
 bool text_starts_with(const char *text, const char *prefix)
 {
-	return text != NULL && strncmp(text, prefix, strlen(prefix)) == 0;
+	return text != nullptr && strncmp(text, prefix, strlen(prefix)) == 0;
 }
 
 bool text_is_in(const char *text, const char *const words[])
 {
-	return text != NULL && g_strv_contains(words, text);
+	return text != nullptr && g_strv_contains(words, text);
 }
 
 const char *text_printable(char *line)
@@ -90,8 +90,9 @@ bool text_is_usable(const char *name)
 bool text_suits_crmsh(const char *name)
 {
 	for (const char *c = name; *c != 0; c++)
-		if ((unsigned char)*c < 0x80 && (strchr(text_harmless, *c) == NULL ||
-						 strchr(c == name ? ".:=+-" : ":=+", *c) != NULL))
+		if ((unsigned char)*c < 0x80 &&
+		    (strchr(text_harmless, *c) == nullptr ||
+		     strchr(c == name ? ".:=+-" : ":=+", *c) != nullptr))
 			return false;
 	return true;
 }

@@ -6,7 +6,7 @@
 
 enum { TIMES_WAIT_MS = 1000 };
 
-/* returns: NULL if no qarbd answers. */
+/* returns: nullptr if no qarbd answers. */
 static const struct policy *times_of_daemon(void)
 {
 	static const struct ipc_request request = { .type = IPC_STATUS };
@@ -14,8 +14,8 @@ static const struct policy *times_of_daemon(void)
 	struct ipc_result result = ipc_request_send(&request, TIMES_WAIT_MS, &r);
 
 	if (result.connect != IPC_CONNECT_DONE || result.error != 0 || result.rc != RC_OK)
-		return NULL;
-	return r.rc == RC_OK ? &r.status.arb.policy : NULL;
+		return nullptr;
+	return r.rc == RC_OK ? &r.status.arb.policy : nullptr;
 }
 
 static struct policy times_of_file(const struct corosync_conf *file, bool by_qarbd)
@@ -31,9 +31,9 @@ static struct policy times_of_file(const struct corosync_conf *file, bool by_qar
 
 void cluster_read_times(struct cluster_config *cfg, bool live)
 {
-	const struct policy *running = live && cfg->qarb ? times_of_daemon() : NULL;
+	const struct policy *running = live && cfg->qarb ? times_of_daemon() : nullptr;
 	/* If no qarbd runs on a live node, its device may be corosync-qdevice. */
-	struct policy p = running != NULL ? *running : times_of_file(cfg->corosync, !live);
+	struct policy p = running != nullptr ? *running : times_of_file(cfg->corosync, !live);
 	const char *written = config_find(&cfg->corosync->items,
 					  config_keys[KEY_sync_timeout_ms].name);
 

@@ -18,7 +18,7 @@ static struct {
 	cib_t *api;
 	bool connected;
 	cib_link_reader *reader;
-	xmlNode *copy; /* NULL while the CIB is gone or is being fetched */
+	xmlNode *copy; /* nullptr while the CIB is gone or is being fetched */
 	guint read_timer, query_timer;
 } c;
 
@@ -28,9 +28,8 @@ static void cib_link_read(void)
 	c.reader(c.copy);
 }
 
-static gboolean cib_link_on_read_timer(gpointer user)
+static gboolean cib_link_on_read_timer(gpointer)
 {
-	(void)user;
 	cib_link_read();
 	return G_SOURCE_REMOVE;
 }
@@ -43,9 +42,8 @@ static void cib_link_forget(void)
 }
 
 /* The library may still use c.api, so it is freed before the next connection. */
-static void cib_link_on_lost(gpointer user)
+static void cib_link_on_lost(gpointer)
 {
-	(void)user;
 	if (c.read_timer != 0)
 		cib_link_read();
 	c.connected = false;
@@ -55,28 +53,25 @@ static void cib_link_on_lost(gpointer user)
 
 static gboolean cib_link_query(gpointer user);
 
-static void cib_link_on_answer(xmlNode *message, int call_id, int rc, xmlNode *output, void *user)
+static void cib_link_on_answer(xmlNode *, int, int rc, xmlNode *output, void *)
 {
-	(void)message;
-	(void)call_id;
-	(void)user;
 	if (!c.connected)
 		return;
 	cib_link_forget();
-	if (rc == pcmk_ok && output != NULL)
+	if (rc == pcmk_ok && output != nullptr)
 		c.copy = copy_xml(output);
 	else
-		c.query_timer = g_timeout_add(CIB_LINK_BURST_MS, cib_link_query, NULL);
+		c.query_timer = g_timeout_add(CIB_LINK_BURST_MS, cib_link_query, nullptr);
 	cib_link_read();
 }
 
 static gboolean cib_link_query(gpointer user)
 {
-	int call = c.api->cmds->query(c.api, NULL, NULL, cib_none);
+	int call = c.api->cmds->query(c.api, nullptr, nullptr, cib_none);
 
 	c.query_timer = 0;
 	if (call > 0)
-		(void)c.api->cmds->register_callback(c.api, call, CIB_LINK_ANSWER_S, FALSE, NULL,
+		(void)c.api->cmds->register_callback(c.api, call, CIB_LINK_ANSWER_S, FALSE, nullptr,
 						     "qarb_facts", cib_link_on_answer);
 	else
 		cib_link_on_lost(user);
@@ -90,7 +85,7 @@ static bool cib_link_is_urgent(const xmlNode *diff)
 	static const char *const names[] = { "shutdown", "maintenance", "maintenance-mode",
 					     "is-managed" };
 
-	for (const xmlNode *n = diff; n != NULL; n = cibxml_walk(diff, n))
+	for (const xmlNode *n = diff; n != nullptr; n = cibxml_walk(diff, n))
 		for (size_t i = 0; i < ARRAY_SIZE(names); i++)
 			if (cibxml_has(n, "name", names[i]))
 				return true;
@@ -101,27 +96,26 @@ static bool cib_link_is_urgent(const xmlNode *diff)
  * cib_apply_patch_event(), it does not copy the CIB. returns: whether the copy is current. */
 static bool cib_link_patch(xmlNode *diff)
 {
-	if (diff == NULL || xmlChildElementCount(diff) > CIB_LINK_CHANGES_MAX)
+	if (diff == nullptr || xmlChildElementCount(diff) > CIB_LINK_CHANGES_MAX)
 		return false;
 	return xml_apply_patchset(c.copy, diff, true) == pcmk_ok;
 }
 
 /* An answer that is still to come includes all changes that are announced before it. */
-static void cib_link_on_change(const char *event, xmlNode *notice)
+static void cib_link_on_change(const char *, xmlNode *notice)
 {
-	xmlNode *diff = cibxml_child(cibxml_child(notice, "cib_update_result"), NULL);
+	xmlNode *diff = cibxml_child(cibxml_child(notice, "cib_update_result"), nullptr);
 	bool rejected = cibvalue_number(cibxml_attribute(notice, "cib_rc"), 0) != 0;
 
-	(void)event;
-	if (c.copy == NULL || rejected)
+	if (c.copy == nullptr || rejected)
 		return;
 	if (!cib_link_patch(diff)) {
 		cib_link_forget();
-		c.query_timer = g_timeout_add(0, cib_link_query, NULL);
+		c.query_timer = g_timeout_add(0, cib_link_query, nullptr);
 	} else if (cib_link_is_urgent(diff)) {
 		cib_link_read();
 	} else if (c.read_timer == 0) {
-		c.read_timer = g_timeout_add(CIB_LINK_BURST_MS, cib_link_on_read_timer, NULL);
+		c.read_timer = g_timeout_add(CIB_LINK_BURST_MS, cib_link_on_read_timer, nullptr);
 	}
 }
 
@@ -129,7 +123,7 @@ void cib_link_disconnect(void)
 {
 	c.connected = false;
 	cib_link_forget();
-	if (c.api != NULL)
+	if (c.api != nullptr)
 		(void)c.api->cmds->signoff(c.api);
 	g_clear_pointer(&c.api, cib_delete);
 }
@@ -141,13 +135,13 @@ bool cib_link_connect(cib_link_reader *reader)
 	cib_link_disconnect();
 	c.reader = reader;
 	c.api = api = cib_new();
-	if (api == NULL || api->cmds->signon(api, "qarb-fence-bridge", cib_query) != pcmk_ok)
+	if (api == nullptr || api->cmds->signon(api, "qarb-fence-bridge", cib_query) != pcmk_ok)
 		return false;
 	if (api->cmds->set_connection_dnotify(api, cib_link_on_lost) != pcmk_ok ||
 	    api->cmds->add_notify_callback(api, "cib_diff_notify", cib_link_on_change) != pcmk_ok)
 		return false;
 	c.connected = true;
-	(void)cib_link_query(NULL);
+	(void)cib_link_query(nullptr);
 	return c.connected;
 }
 

@@ -7,15 +7,15 @@
 
 #include "cib/xml.h"
 
-/* Called after a burst of changes. in: cib, the root of the copy, or NULL if the CIB is gone. */
+/* Called after a burst of changes. in: cib, the root of the copy, or nullptr if the CIB is gone. */
 typedef void cib_link_reader(const xmlNode *cib);
 
 /* This blocks if the CIB manager hangs. returns: whether it has connected. */
 bool cib_link_connect(cib_link_reader *reader);
 bool cib_link_is_connected(void);
 void cib_link_disconnect(void);
-/* returns: the copy, which is valid until the main loop runs again; NULL if the CIB is gone or is
- * being fetched. */
+/* returns: the copy, which is valid until the main loop runs again; nullptr if the CIB is gone or
+ * is being fetched. */
 const xmlNode *cib_link_copy(void);
 
 #endif

@@ -10,7 +10,7 @@
 static bool is_fenced(const xmlNode *state)
 {
 	return !cibrunning_is_member(state) && cibxml_has(state, "expected", "down") &&
-	       cibxml_child(cibservices_histories(state), "lrm_resource") == NULL;
+	       cibxml_child(cibservices_histories(state), "lrm_resource") == nullptr;
 }
 
 /* A promotion that has not ended can still fail. Then the former primary has the best data. */
@@ -43,18 +43,18 @@ static bool paf_has_a_primary(const xmlNode *cib, const char *id)
 	return found;
 }
 
-/* in: node, from the section "nodes". returns: the name of the attribute, or NULL. */
+/* in: node, from the section "nodes". returns: the name of the attribute, or nullptr. */
 static const char *outdated_score(const xmlNode *cib, const xmlNode *node)
 {
-	for (xmlNode *n = cibxml_walk(node, node); n != NULL; n = cibxml_walk(node, n)) {
+	for (xmlNode *n = cibxml_walk(node, node); n != nullptr; n = cibxml_walk(node, n)) {
 		const char *name = cibxml_attribute(n, "name");
 		const char *id = cibvalue_after(name, "master-");
 
-		if (id != NULL && cibxml_has(n, "value", PAF_PRIMARY_SCORE) &&
+		if (id != nullptr && cibxml_has(n, "value", PAF_PRIMARY_SCORE) &&
 		    paf_has_a_primary(cib, id))
 			return name;
 	}
-	return NULL;
+	return nullptr;
 }
 
 struct former_primary former_primary_find(const xmlNode *cib)
@@ -63,14 +63,14 @@ struct former_primary former_primary_find(const xmlNode *cib)
 
 	/* A change without quorum could later replace the CIB of the other side. */
 	if (cibvalue_truth(cibxml_attribute(cib, "have-quorum")) != 1)
-		return (struct former_primary){ 0 };
+		return (struct former_primary){};
 	for (CIBXML_EACH(state, cibxml_child(cib, "status"), "node_state")) {
 		const xmlNode *node = cibservices_child_with(nodes, "node", "id", cibxml_id(state));
-		const char *attribute = is_fenced(state) ? outdated_score(cib, node) : NULL;
+		const char *attribute = is_fenced(state) ? outdated_score(cib, node) : nullptr;
 
-		if (attribute != NULL)
+		if (attribute != nullptr)
 			return (struct former_primary){ cibxml_attribute(node, "uname"),
 							attribute };
 	}
-	return (struct former_primary){ 0 };
+	return (struct former_primary){};
 }

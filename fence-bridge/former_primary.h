@@ -15,11 +15,11 @@
 
 /* Both point into the CIB. */
 struct former_primary {
-	const char *node; /* NULL: there is none */
+	const char *node; /* nullptr: there is none */
 	const char *attribute;
 };
 
-/* in: cib, the root element, or NULL. */
+/* in: cib, the root element, or nullptr. */
 struct former_primary former_primary_find(const xmlNode *cib);
 
 #endif

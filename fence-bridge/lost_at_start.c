@@ -40,8 +40,8 @@ static bool is_unrecorded(uint32_t node_id)
 	(void)snprintf(id, sizeof(id), "%u", node_id);
 	for (CIBXML_EACH(state, cibxml_child(cib, "status"), "node_state"))
 		if (cibxml_has(state, "id", id))
-			return cibxml_attribute(state, "in_ccm") == NULL;
-	return cib != NULL;
+			return cibxml_attribute(state, "in_ccm") == nullptr;
+	return cib != nullptr;
 }
 
 /* returns: the nodes whose controller is in its process group; none if corosync does not say.
@@ -50,8 +50,8 @@ static struct members find_controllers(unsigned int *self)
 {
 	struct cpg_name group = { sizeof(CRM_SYSTEM_CRMD), CRM_SYSTEM_CRMD };
 	struct cpg_address list[CPG_MEMBERS_MAX];
-	struct members found = { 0 };
-	cpg_callbacks_t callbacks = { 0 };
+	struct members found = {};
+	cpg_callbacks_t callbacks = {};
 	int count = CPG_MEMBERS_MAX;
 	cpg_handle_t handle;
 
@@ -71,7 +71,7 @@ static void forget_lost(void)
 	for (uint32_t i = 0; i < unseen.lost.count; i++) {
 		uint32_t node_id = unseen.lost.node_id[i];
 
-		if (pcmk_ipc_purge_node(unseen.api, NULL, node_id) == pcmk_rc_ok)
+		if (pcmk_ipc_purge_node(unseen.api, nullptr, node_id) == pcmk_rc_ok)
 			unseen.log(LOG_NOTICE,
 				   "node %u was lost while Pacemaker started: it now counts as "
 				   "unseen, so that startup-fencing applies",
@@ -89,7 +89,7 @@ static void forget_ahead(const GList *nodes)
 
 	if (controllers.count != 1 || controllers.node_id[0] == self)
 		return;
-	for (; nodes != NULL; nodes = nodes->next) {
+	for (; nodes != nullptr; nodes = nodes->next) {
 		const pcmk_controld_api_node_t *n = nodes->data;
 
 		if (n->id != controllers.node_id[0] || !is_unrecorded(n->id))
@@ -107,10 +107,10 @@ static void lost_at_start_ping(const GList *nodes, const struct members *control
 {
 	unseen.pings_open = controllers->count;
 	unseen.all_wait_for_dc = true;
-	for (; nodes != NULL; nodes = nodes->next) {
+	for (; nodes != nullptr; nodes = nodes->next) {
 		const pcmk_controld_api_node_t *n = nodes->data;
 
-		if (n->uname != NULL && members_contain(controllers, n->id))
+		if (n->uname != nullptr && members_contain(controllers, n->id))
 			(void)pcmk_controld_api_ping(unseen.api, n->uname);
 	}
 }
@@ -135,8 +135,8 @@ static void lost_at_start_take_list(const GList *nodes)
 		forget_ahead(nodes);
 	unseen.has_listed = true;
 	unseen.list_awaited = false;
-	unseen.lost = (struct members){ 0 };
-	for (const GList *item = nodes; item != NULL; item = item->next) {
+	unseen.lost = (struct members){};
+	for (const GList *item = nodes; item != nullptr; item = item->next) {
 		const pcmk_controld_api_node_t *n = item->data;
 
 		if (cibvalue_is(n->state, "lost") && is_unrecorded(n->id))
@@ -151,13 +151,11 @@ static void lost_at_start_take_list(const GList *nodes)
 		lost_at_start_ping(nodes, &controllers);
 }
 
-static void on_event(pcmk_ipc_api_t *api, enum pcmk_ipc_event event, crm_exit_t status, void *data,
-		     void *user)
+static void on_event(pcmk_ipc_api_t *, enum pcmk_ipc_event event, crm_exit_t status, void *data,
+		     void *)
 {
 	const pcmk_controld_api_reply_t *reply = data;
 
-	(void)api;
-	(void)user;
 	if (event != pcmk_ipc_event_reply || status != CRM_EX_OK)
 		return;
 	if (reply->reply_type == pcmk_controld_reply_nodes)
@@ -175,19 +173,18 @@ static void lost_at_start_disconnect(void)
 
 static bool lost_at_start_connect(void)
 {
-	if (unseen.api != NULL && pcmk_ipc_is_connected(unseen.api))
+	if (unseen.api != nullptr && pcmk_ipc_is_connected(unseen.api))
 		return true;
 	lost_at_start_disconnect();
 	if (pcmk_new_ipc_api(&unseen.api, pcmk_ipc_controld) != pcmk_rc_ok)
 		return false;
-	pcmk_register_ipc_callback(unseen.api, on_event, NULL);
+	pcmk_register_ipc_callback(unseen.api, on_event, nullptr);
 	return pcmk_connect_ipc(unseen.api, pcmk_ipc_dispatch_main) == pcmk_rc_ok;
 }
 
 /* More requests to a controller that hangs would fill its queue, and then block. */
-static gboolean on_tick(gpointer user)
+static gboolean on_tick(gpointer)
 {
-	(void)user;
 	if (lost_at_start_connect() && !unseen.list_awaited)
 		unseen.list_awaited = pcmk_controld_api_list_nodes(unseen.api) == pcmk_rc_ok;
 	return G_SOURCE_CONTINUE;
@@ -210,6 +207,6 @@ void lost_at_start_follow(const struct cluster_state *cib, unseen_logger *log)
 		g_clear_handle_id(&unseen.timer, g_source_remove);
 		lost_at_start_disconnect();
 	} else if (unseen.timer == 0) {
-		unseen.timer = g_timeout_add(UNSEEN_TICK_MS, on_tick, NULL);
+		unseen.timer = g_timeout_add(UNSEEN_TICK_MS, on_tick, nullptr);
 	}
 }

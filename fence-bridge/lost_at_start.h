@@ -10,8 +10,8 @@
 
 #include "cib/cluster_state.h"
 
-typedef __attribute__((format(printf, 2, 3))) void unseen_logger(int level, const char *format,
-								 ...);
+[[gnu::format(printf, 2, 3)]]
+typedef void unseen_logger(int level, const char *format, ...);
 
 /* Call this after each reading of the CIB. The work is done in GLib's default main loop. */
 void lost_at_start_follow(const struct cluster_state *cib, unseen_logger *log);

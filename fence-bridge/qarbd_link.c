@@ -31,9 +31,9 @@ enum rc qarbd_link_connect(int *fd)
 
 void qarbd_link_disconnect(void)
 {
-	if (qarbd_link_connection != NULL)
+	if (qarbd_link_connection != nullptr)
 		qb_ipcc_disconnect(qarbd_link_connection);
-	qarbd_link_connection = NULL;
+	qarbd_link_connection = nullptr;
 }
 
 enum rc qarbd_link_poll(void)

@@ -14,7 +14,7 @@ enum {
 static gpointer systemd_watchdog_run(gpointer user)
 {
 	for (;;) {
-		(void)!notify_watchdog(ALIVE_TIMEOUT_MS);
+		(void)notify_watchdog(ALIVE_TIMEOUT_MS);
 		clock_sleep_ms(ALIVE_FEED_MS);
 	}
 	return user;
@@ -22,8 +22,8 @@ static gpointer systemd_watchdog_run(gpointer user)
 
 void systemd_watchdog_start(void)
 {
-	GThread *thread = g_thread_try_new("alive", systemd_watchdog_run, NULL, NULL);
+	GThread *thread = g_thread_try_new("alive", systemd_watchdog_run, nullptr, nullptr);
 
-	if (thread != NULL)
+	if (thread != nullptr)
 		g_thread_unref(thread);
 }

@@ -5,7 +5,6 @@
 #include <errno.h>
 #include <ifaddrs.h>
 #include <linux/if.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <string.h>
 
@@ -17,7 +16,7 @@ static bool carrier_is_on_network(const struct ifaddrs *interface, int family,
 	const uint8_t *own = (const uint8_t *)interface->ifa_addr;
 	const uint8_t *mask = (const uint8_t *)interface->ifa_netmask;
 
-	if (own == NULL || mask == NULL || interface->ifa_addr->sa_family != family)
+	if (own == nullptr || mask == nullptr || interface->ifa_addr->sa_family != family)
 		return false;
 	if (family == AF_INET6) {
 		start = offsetof(struct sockaddr_in6, sin6_addr);
@@ -31,7 +30,7 @@ static bool carrier_is_on_network(const struct ifaddrs *interface, int family,
 
 const char *carrier_failure(const char *address)
 {
-	int family = strchr(address, ':') != NULL ? AF_INET6 : AF_INET;
+	int family = strchr(address, ':') != nullptr ? AF_INET6 : AF_INET;
 	const char *failure = "no interface is on that network";
 	uint8_t bytes[sizeof(struct in6_addr)];
 	struct ifaddrs *all;
@@ -40,9 +39,9 @@ const char *carrier_failure(const char *address)
 		return "not a valid address";
 	if (getifaddrs(&all) != 0)
 		return strerror(errno);
-	for (const struct ifaddrs *i = all; i != NULL && failure != NULL; i = i->ifa_next)
+	for (const struct ifaddrs *i = all; i != nullptr && failure != nullptr; i = i->ifa_next)
 		if (carrier_is_on_network(i, family, bytes))
-			failure = (i->ifa_flags & IFF_LOWER_UP) != 0 ? NULL : "no carrier";
+			failure = (i->ifa_flags & IFF_LOWER_UP) != 0 ? nullptr : "no carrier";
 	freeifaddrs(all);
 	return failure;
 }

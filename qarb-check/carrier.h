@@ -3,7 +3,8 @@
 #ifndef QARB_CHECK_CARRIER_H
 #define QARB_CHECK_CARRIER_H
 
-/* returns: NULL if an interface on the network of this address has a carrier, or else why not. */
+/* returns: nullptr if an interface on the network of this address has a carrier, or else why
+ * not. */
 const char *carrier_failure(const char *address);
 
 #endif

@@ -72,7 +72,7 @@ static int checks_connect(const struct addrinfo *a)
 
 static int checks_tcp(int argc, char **argv)
 {
-	const struct command_line line = { "tcp", checks_help, NULL, 0, INT_MAX, NULL };
+	const struct command_line line = { "tcp", checks_help, nullptr, 0, INT_MAX, nullptr };
 	const struct addrinfo hints = { .ai_socktype = SOCK_STREAM, .ai_flags = AI_NUMERICSERV };
 	int code = command_read(&line, &argc, &argv);
 	struct addrinfo *addresses;
@@ -91,7 +91,7 @@ static int checks_tcp(int argc, char **argv)
 	code = getaddrinfo(argv[0], argv[1], &hints, &addresses);
 	if (code != 0)
 		return checks_fail("%s port %s: %s", argv[0], argv[1], gai_strerror(code));
-	for (const struct addrinfo *a = addresses; a != NULL && error != 0; a = a->ai_next)
+	for (const struct addrinfo *a = addresses; a != nullptr && error != 0; a = a->ai_next)
 		error = checks_connect(a);
 	freeaddrinfo(addresses);
 	if (error != 0)
@@ -111,12 +111,12 @@ static bool checks_is_mount_point(const char *path)
 	bool found = false;
 	FILE *table;
 
-	if (realpath(path, real) == NULL)
+	if (realpath(path, real) == nullptr)
 		return false;
 	table = setmntent("/proc/self/mounts", "re");
-	if (table == NULL)
+	if (table == nullptr)
 		return false;
-	while (!found && getmntent_r(table, &entry, line, sizeof(line)) != NULL)
+	while (!found && getmntent_r(table, &entry, line, sizeof(line)) != nullptr)
 		found = strcmp(entry.mnt_dir, real) == 0;
 	(void)endmntent(table);
 	return found;
@@ -137,7 +137,7 @@ static int checks_write_file(void)
 		return errno;
 	/* Remove the files of a run that was killed. */
 	(void)snprintf(name, sizeof(name), ".qarb-check-%s-%s", system.nodename, "??????");
-	if (glob(name, GLOB_NOSORT, NULL, &old) == 0) {
+	if (glob(name, GLOB_NOSORT, nullptr, &old) == 0) {
 		for (size_t i = 0; i < old.gl_pathc; i++)
 			(void)unlink(old.gl_pathv[i]);
 		globfree(&old);
@@ -159,7 +159,7 @@ static int checks_mounted(int argc, char **argv)
 {
 	bool read_only = false;
 	const struct command_option options[] = { { "read-only", 0, .flag = &read_only }, { 0 } };
-	const struct command_line line = { "mounted", checks_help, options, 0, INT_MAX, NULL };
+	const struct command_line line = { "mounted", checks_help, options, 0, INT_MAX, nullptr };
 	int code = command_read(&line, &argc, &argv);
 	int error;
 
@@ -187,7 +187,7 @@ static int checks_mounted(int argc, char **argv)
 
 static bool checks_is_interface_name(const char *text)
 {
-	if (text[0] == 0 || strchr(text, '/') != NULL)
+	if (text[0] == 0 || strchr(text, '/') != nullptr)
 		return false;
 	return strcmp(text, ".") != 0 && strcmp(text, "..") != 0;
 }
@@ -215,7 +215,7 @@ static int checks_one_link(const char *interface)
 
 static int checks_link(int argc, char **argv)
 {
-	const struct command_line line = { "link", checks_help, NULL, 0, INT_MAX, NULL };
+	const struct command_line line = { "link", checks_help, nullptr, 0, INT_MAX, nullptr };
 	int code = command_read(&line, &argc, &argv);
 
 	if (code != COMMAND_GO_ON)
@@ -237,7 +237,7 @@ int checks_main(int argc, char **argv)
 {
 	static const struct command_choice choices[] = {
 		{ "gateway", checks_gateway }, { "tcp", checks_tcp }, { "mounted", checks_mounted },
-		{ "link", checks_link },       { NULL, NULL },
+		{ "link", checks_link },       { nullptr, nullptr },
 	};
 
 	return command_choose(choices, "", checks_help, argc, argv);

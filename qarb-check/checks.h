@@ -16,7 +16,8 @@ int checks_main(int argc, char **argv);
 int checks_gateway(int argc, char **argv);
 
 /* Print why a check fails.  returns: COMMAND_FAILED. */
-int checks_fail(const char *format, ...) __attribute__((format(printf, 1, 2)));
+[[gnu::format(printf, 1, 2)]]
+int checks_fail(const char *format, ...);
 /* Whether the text can be a host name or an address. */
 bool checks_is_host(const char *text);
 

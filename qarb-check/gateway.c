@@ -21,10 +21,10 @@ static void gateway_add_host(struct ping_hosts *hosts, const char *name)
 	(void)snprintf(host->name, sizeof(host->name), "%s", name);
 	if (strncmp(name, GATEWAY_LINK, strlen(GATEWAY_LINK)) == 0) {
 		host->failure = carrier_failure(name + strlen(GATEWAY_LINK));
-		host->answered = host->failure == NULL;
+		host->answered = host->failure == nullptr;
 		return;
 	}
-	error = getaddrinfo(name, NULL, &hints, &found);
+	error = getaddrinfo(name, nullptr, &hints, &found);
 	if (error != 0) {
 		host->failure = gai_strerror(error);
 		return;
@@ -40,7 +40,7 @@ static void gateway_print_hosts(const struct ping_hosts *hosts, bool answered, c
 		if (h->answered != answered)
 			continue;
 		(void)printf("%s %s", head, h->name);
-		if (!answered && h->failure != NULL)
+		if (!answered && h->failure != nullptr)
 			(void)printf(" (%s)", h->failure);
 		head = "";
 	}
@@ -64,9 +64,8 @@ int checks_gateway(int argc, char **argv)
 	static struct ping_hosts hosts;
 	const char *need_text = "1";
 	const struct command_option options[] = { { "need", 0, .text = &need_text }, { 0 } };
-	const struct command_line line = {
-		"gateway", checks_help, options, 0, PING_HOSTS_MAX, NULL
-	};
+	const struct command_line line = { "gateway", checks_help,    options,
+					   0,	      PING_HOSTS_MAX, nullptr };
 	int code = command_read(&line, &argc, &argv);
 	bool routers = false;
 	uint64_t need, most;

@@ -94,7 +94,7 @@ static void ping_send(struct ping_run *run, uint32_t i, uint32_t sequence)
 	/* The kernel computes the checksum of ICMPv6. */
 	if (v4)
 		ping_put16(request + PING_CHECKSUM_AT, ping_checksum(request));
-	host->failure = NULL;
+	host->failure = nullptr;
 	/* From now on, the socket receives only the messages of that host. */
 	if (connect(fd, &host->address.any, size) != 0 || send(fd, request, sizeof(request), 0) < 0)
 		host->failure = strerror(errno);

@@ -4,7 +4,6 @@
 #define QARB_CHECK_PING_H
 
 #include <netinet/in.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { PING_HOSTS_MAX = 128, PING_NAME_SIZE = 256 };
@@ -19,7 +18,7 @@ struct ping_host {
 	char name[PING_NAME_SIZE];
 	union ping_address address;
 	bool answered;
-	const char *failure; /* why no request could be sent, or NULL */
+	const char *failure; /* why no request could be sent, or nullptr */
 };
 
 struct ping_hosts {

@@ -19,7 +19,7 @@ struct routers_bytes {
 /* Copy the header of the next record.  returns: whether there is one. */
 static bool routers_peek(struct routers_bytes rest, void *header, size_t size)
 {
-	if (rest.at == NULL || rest.size < size)
+	if (rest.at == nullptr || rest.size < size)
 		return false;
 	memcpy(header, rest.at, size);
 	return true;
@@ -29,13 +29,13 @@ static bool routers_peek(struct routers_bytes rest, void *header, size_t size)
  * returns: what follows the header; nothing if the length is impossible. */
 static struct routers_bytes routers_take(struct routers_bytes *rest, size_t header, size_t length)
 {
-	struct routers_bytes body = { 0 };
+	struct routers_bytes body = {};
 	size_t padded = (length + 3) & ~(size_t)3;
 
 	if (length >= header && length <= rest->size)
 		body = (struct routers_bytes){ rest->at + header, length - header };
-	if (body.at == NULL || padded >= rest->size)
-		*rest = (struct routers_bytes){ 0 };
+	if (body.at == nullptr || padded >= rest->size)
+		*rest = (struct routers_bytes){};
 	else
 		*rest = (struct routers_bytes){ rest->at + padded, rest->size - padded };
 	return body;
@@ -52,7 +52,7 @@ static struct routers_bytes routers_find(struct routers_bytes attributes, uint16
 		if (a.rta_type == type)
 			return value;
 	}
-	return (struct routers_bytes){ 0 };
+	return (struct routers_bytes){};
 }
 
 static void routers_remember(struct ping_hosts *hosts, const union ping_address *address)
@@ -66,8 +66,8 @@ static void routers_remember(struct ping_hosts *hosts, const union ping_address 
 		return;
 	host = &hosts->host[hosts->count++];
 	host->address = *address;
-	(void)getnameinfo(&address->any, sizeof(*address), host->name, sizeof(host->name), NULL, 0,
-			  NI_NUMERICHOST);
+	(void)getnameinfo(&address->any, sizeof(*address), host->name, sizeof(host->name), nullptr,
+			  0, NI_NUMERICHOST);
 }
 
 /* Add the router of one next hop. A hop that only names an interface, as with PPP, has none. */

@@ -26,7 +26,7 @@ static const struct command_choice main_commands[] = {
 #include "qarbctl/commands.def"
 	{ "own-problems", own_problems_main }, { "rehearse", rehearse_main },
 	{ "standin", standin_main },	       { "step", step_main },
-	{ "unit-hook", unit_hook_main },       { NULL, NULL },
+	{ "unit-hook", unit_hook_main },       { nullptr, nullptr },
 };
 
 int main(int argc, char **argv)

@@ -3,7 +3,6 @@
 #ifndef QARB_WITNESS_LOG_H
 #define QARB_WITNESS_LOG_H
 
-#include <stdbool.h>
 #include <syslog.h>
 
 enum {
@@ -16,14 +15,16 @@ void log_to_syslog(void);
 
 /* Log one line; the newline is added. Control characters and invalid UTF-8 become '?'. errno is
  * preserved. */
-void log_line(int level, const char *format, ...) __attribute__((format(printf, 2, 3)));
+[[gnu::format(printf, 2, 3)]]
+void log_line(int level, const char *format, ...);
 #define log_error(...) log_line(LOG_ERR, __VA_ARGS__)
 #define log_info(...) log_line(LOG_INFO, __VA_ARGS__)
 
 /* Like log_line(), for lines that a client or a lasting failure can repeat without end. Repeats are
  * counted and reported once a minute. Lines that differ only in a client's port count as the same.
  * Beyond LOG_RARE_LINES_MAX different lines, only their number is logged. */
-void log_rarely(int level, const char *format, ...) __attribute__((format(printf, 2, 3)));
+[[gnu::format(printf, 2, 3)]]
+void log_rarely(int level, const char *format, ...);
 /* Log the counts that are due. log_rarely() does this too, but the last repeats need a timer. */
 void log_repeats(void);
 

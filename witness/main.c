@@ -84,9 +84,9 @@ static void make_default_state(void)
 					    "--property=StateDirectory=qarb-witness",
 					    "--property=StateDirectoryMode=0700",
 					    "true",
-					    NULL };
+					    nullptr };
 	const struct child_options options = { .timeout_ms = MAIN_SYSTEMD_MS };
-	char *output = NULL;
+	char *output = nullptr;
 
 	if (access(WITNESS_STATE, F_OK) == 0)
 		return;
@@ -101,26 +101,26 @@ static void make_default_state(void)
 /* in: word, the arguments that are not options. returns: the exit code. */
 static int run_command(const struct witness_options *c, int words, char **word)
 {
-	struct main_command command = { "", .run = words == 0 ? serve_run : NULL };
+	struct main_command command = { "", .run = words == 0 ? serve_run : nullptr };
 	int dir;
 
 	for (size_t i = 0; words != 0 && i < ARRAY_SIZE(main_commands); i++) {
 		if (strcmp(word[0], main_commands[i].name) == 0)
 			command = main_commands[i];
 	}
-	if (command.run == NULL && command.run_for == NULL)
+	if (command.run == nullptr && command.run_for == nullptr)
 		return command_refuse(COMMAND_USAGE,
 				      "unknown command '%s': must be one of list, status, add, "
 				      "rotate, revoke, remove, export, import",
 				      word[0]);
-	if (command.run_for != NULL && words == 2)
-		command.run = NULL;
-	if (command.run != NULL && words > 1)
+	if (command.run_for != nullptr && words == 2)
+		command.run = nullptr;
+	if (command.run != nullptr && words > 1)
 		return command_refuse(COMMAND_USAGE, "unexpected argument '%s'", word[1]);
-	if (command.run == NULL && words != 2)
+	if (command.run == nullptr && words != 2)
 		return command_refuse(COMMAND_USAGE, "%s needs exactly one %s", word[0],
 				      command.takes_file ? "file" : "cluster name");
-	if (command.run == NULL && !command.takes_file && !exportname_cluster_allowed(word[1]))
+	if (command.run == nullptr && !command.takes_file && !exportname_cluster_allowed(word[1]))
 		return command_refuse(
 			COMMAND_USAGE,
 			"'%s' is not a valid cluster name: it must have up to 63 letters, digits, "
@@ -132,7 +132,7 @@ static int run_command(const struct witness_options *c, int words, char **word)
 			"--output-as is only for the command status, without a cluster");
 	if (c->old && command.run_for != keys_revoke)
 		return command_refuse(COMMAND_USAGE, "--old is only for the command revoke");
-	if (c->from != NULL && command.run_for != keys_add)
+	if (c->from != nullptr && command.run_for != keys_add)
 		return command_refuse(COMMAND_USAGE, "--from is only for the command add");
 	if ((command.run_for == keys_add || command.run_for == move_import) &&
 	    strcmp(c->state, WITNESS_STATE) == 0)
@@ -142,14 +142,14 @@ static int run_command(const struct witness_options *c, int words, char **word)
 	dir = open(c->state, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (dir < 0 && (errno != ENOENT || c->form == FORM_TEXT))
 		return commands_refuse_state(c, errno);
-	return command.run != NULL ? command.run(c, dir) : command.run_for(c, dir, word[1]);
+	return command.run != nullptr ? command.run(c, dir) : command.run_for(c, dir, word[1]);
 }
 
 /* Options that are not given keep their values.  in: most, the number of arguments.
  * returns: as command_read(). */
 static int read_options(struct witness_options *o, int most, int *argc, char ***argv)
 {
-	static const char *const off_on[] = { "off", "on", NULL };
+	static const char *const off_on[] = { "off", "on", nullptr };
 	const struct command_option options[] = {
 		{ "foreground", 'f', .flag = &o->foreground },
 		{ "state", 0, .text = &o->state },
@@ -166,7 +166,7 @@ static int read_options(struct witness_options *o, int most, int *argc, char ***
 		{ "version", 'V', .flag = &command_version_wanted },
 		{ 0 },
 	};
-	const struct command_line line = { "", main_help, options, 0, most, NULL };
+	const struct command_line line = { "", main_help, options, 0, most, nullptr };
 
 	return command_read(&line, argc, argv);
 }
@@ -196,7 +196,7 @@ static int read_unit(struct witness_options *o)
 		exit_code = command_refuse(error == EACCES ? COMMAND_NOT_PERMITTED : COMMAND_FAILED,
 					   "%s (with --state, this file is not read)",
 					   strerror(error));
-	command_source = NULL;
+	command_source = nullptr;
 	return exit_code;
 }
 
@@ -211,7 +211,7 @@ static int read_command_line(struct witness_options *o, int *argc, char ***argv)
 
 	*o = main_defaults;
 	exit_code = read_options(o, 2, argc, argv);
-	if (exit_code != COMMAND_GO_ON || *argc == 0 || o->state != NULL)
+	if (exit_code != COMMAND_GO_ON || *argc == 0 || o->state != nullptr)
 		return exit_code;
 	exit_code = read_unit(&unit);
 	if (exit_code != COMMAND_GO_ON)
@@ -220,7 +220,7 @@ static int read_command_line(struct witness_options *o, int *argc, char ***argv)
 				       .keys = unit.keys,
 				       .port = unit.port,
 				       .tls = unit.tls,
-				       .of_unit = o->keys == NULL };
+				       .of_unit = o->keys == nullptr };
 	return read_options(o, 2, &count, &words);
 }
 
@@ -236,10 +236,10 @@ int main(int argc, char **argv)
 	exit_code = read_command_line(&o, &argc, &argv);
 	if (exit_code != COMMAND_GO_ON)
 		return command_end(exit_code);
-	if (o.state == NULL)
+	if (o.state == nullptr)
 		o.state = WITNESS_STATE;
 	(void)snprintf(keys, sizeof(keys), "%s/tls", o.state);
-	o.own_keys = o.keys == NULL;
+	o.own_keys = o.keys == nullptr;
 	if (o.own_keys)
 		o.keys = keys;
 	return command_end(run_command(&o, argc, argv));

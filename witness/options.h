@@ -12,7 +12,7 @@ enum { WITNESS_PORT = 10809, WITNESS_LISTEN_MAX = 8 };
 
 struct witness_options {
 	const char *state;
-	const char *from; /* of add: the file with the key, or NULL */
+	const char *from; /* of add: the file with the key, or nullptr */
 	const char *keys;
 	bool own_keys; /* --keys was not given, so the keys are in the state directory */
 	bool of_unit;  /* both directories are those of the systemd unit */
@@ -58,7 +58,7 @@ int commands_status_of(const struct witness_options *c, int dir, const char *clu
 struct store;
 /* Load a disk as the service would. journal_open() must have been called.
  * out: store, whose disk the caller unloads; kind, the words that go before the result in a list,
- * may be NULL.  returns: why the disk is of no use, or NULL. */
+ * may be nullptr.  returns: why the disk is of no use, or nullptr. */
 const char *commands_load_disk(struct store *store, int dir, const char *cluster,
 			       const char **kind);
 

@@ -15,7 +15,7 @@ static const char *take_word(const char *at, char *out)
 {
 	char quote = 0;
 
-	for (; *at != 0 && (quote != 0 || strchr(BLANKS, *at) == NULL); at++) {
+	for (; *at != 0 && (quote != 0 || strchr(BLANKS, *at) == nullptr); at++) {
 		if (*at == '\\' && quote != '\'' && at[1] != 0)
 			*out++ = *++at;
 		else if (*at == quote)

@@ -21,7 +21,7 @@ const char *failback_obstacle(const struct failback *b, xmlNode *shown)
 		return text_make("%s is in standby", b->to);
 	if (cibxml_has(x, "maintenance", "true"))
 		return text_make("%s is in maintenance", b->to);
-	return NULL;
+	return nullptr;
 }
 
 /* Add the target's attributes from one section of the CIB. Skip names that are already listed. */
@@ -31,7 +31,7 @@ static void add_attributes(const struct failback *b, xmlNode *section, xmlNode *
 
 	for (DOM_EACH(x, owner, "nvpair")) {
 		const char *name = cibxml_attribute(x, "name");
-		bool known = name == NULL || dom_find(x->parent, "rule") != NULL;
+		bool known = name == nullptr || dom_find(x->parent, "rule") != nullptr;
 
 		for (ARRAY_EACH(pair, *list))
 			known = known || cibxml_has(*pair, "name", name);
@@ -44,7 +44,7 @@ static void add_attributes(const struct failback *b, xmlNode *section, xmlNode *
  * returns: 1 for yes, 0 for no, -1 if qarbd does not report it. */
 static int ask_qarbd(const struct cluster_node *target)
 {
-	static const char *const command[] = { "qarbctl", "status", "--output-as=xml", NULL };
+	static const char *const command[] = { "qarbctl", "status", "--output-as=xml", nullptr };
 	/* qarbd takes its names from the nodelist, which need not have any. */
 	const char *id = text_make("%u", target->id);
 	int answer = -1;
@@ -64,11 +64,11 @@ static void check_vote(struct failback *b, const char *vote)
 	int available;
 
 	/* A remote or guest node has neither a vote nor a slot on the arbiters. */
-	if (target == NULL)
+	if (target == nullptr)
 		return;
-	if (vote != NULL && strcmp(vote, "0") == 0)
+	if (vote != nullptr && strcmp(vote, "0") == 0)
 		failback_refuse(b, "%s does not have the arbiters' vote", b->to);
-	if (vote != NULL || b->cib != NULL || !b->cfg->qarb)
+	if (vote != nullptr || b->cib != nullptr || !b->cfg->qarb)
 		return;
 	available = ask_qarbd(target);
 	if (available == 0)
@@ -82,8 +82,8 @@ static void check_vote(struct failback *b, const char *vote)
 /* Check the target's health, fail counts, promotion score and vote. */
 static void check_attributes(struct failback *b)
 {
-	xmlNode **list = NULL;
-	const char *vote = NULL;
+	xmlNode **list = nullptr;
+	const char *vote = nullptr;
 	bool scored = !b->promotable;
 
 	/* Transient attributes override permanent ones, so add them first. */
@@ -95,13 +95,13 @@ static void check_attributes(struct failback *b)
 		int score = cibvalue_score(value);
 		bool red = score < 0 || cibvalue_is(value, "red");
 
-		if (value == NULL)
+		if (value == nullptr)
 			continue;
 		if (strcmp(name, "qarb-vote") == 0)
 			vote = value;
 		if (text_starts_with(name, "#health") && (red || cibvalue_is(value, "yellow")))
-			finding_add(&b->objections, red ? SEVERITY_ERROR : SEVERITY_WARNING, NULL,
-				    "the health of %s is %s (%s)", b->to, value, name);
+			finding_add(&b->objections, red ? SEVERITY_ERROR : SEVERITY_WARNING,
+				    nullptr, "the health of %s is %s (%s)", b->to, value, name);
 		if (text_starts_with(name, "fail-count-") && score != 0 &&
 		    failback_is_own(b, name + 11))
 			failback_warn(b,
@@ -121,11 +121,11 @@ static void check_attributes(struct failback *b)
 	check_vote(b, vote);
 }
 
-/* The shell command that clears a move or ban. in: node, or NULL for all nodes. */
+/* The shell command that clears a move or ban. in: node, or nullptr for all nodes. */
 static const char *clear_command(const char *rsc, const char *node)
 {
 	return text_make("crm_resource --clear --resource %s%s%s", text_word(rsc),
-			 node != NULL ? " --node " : "", node != NULL ? text_word(node) : "");
+			 node != nullptr ? " --node " : "", node != nullptr ? text_word(node) : "");
 }
 
 /* Check a constraint from a move or ban by another tool. If it has no lifetime, it would conflict
@@ -136,14 +136,14 @@ static void check_leftover(struct failback *b, xmlNode *constraint)
 	bool over, target = cluster_same_name(node, b->to);
 	const char *end = move_leftover_end(constraint, &over);
 
-	if (end == NULL)
+	if (end == nullptr)
 		failback_refuse(b,
 				"an earlier move or ban has left the constraint %s; %s removes it",
-				id, clear_command(b->rsc, NULL));
+				id, clear_command(b->rsc, nullptr));
 	else if (!over && text_starts_with(id, "cli-ban-") && target)
 		failback_refuse(b, "%s is banned from %s by %s until %s; %s removes it", b->rsc,
 				b->to, id, end, clear_command(b->rsc, b->to));
-	else if (!over && failback_prefers(constraint) && node != NULL && !target)
+	else if (!over && failback_prefers(constraint) && node != nullptr && !target)
 		failback_warn(b,
 			      "an earlier move keeps %s on %s until %s; this move would cancel it",
 			      b->rsc, node, end);
@@ -151,13 +151,13 @@ static void check_leftover(struct failback *b, xmlNode *constraint)
 
 static void check_managed(struct failback *b)
 {
-	const char *managed = cluster_meta(b->cfg, b->xml, "is-managed", NULL);
-	const char *maintenance = cluster_meta(b->cfg, b->xml, "maintenance", NULL);
+	const char *managed = cluster_meta(b->cfg, b->xml, "is-managed", nullptr);
+	const char *maintenance = cluster_meta(b->cfg, b->xml, "maintenance", nullptr);
 	const xmlNode *first = dom_find(b->xml, "primitive");
 
 	if (failback_is_off(b, first))
 		failback_refuse(b, "%s is disabled (target-role is %s)", b->rsc,
-				cluster_meta(b->cfg, first, "target-role", NULL));
+				cluster_meta(b->cfg, first, "target-role", nullptr));
 	if (cibvalue_truth(managed) == 0 || cibvalue_truth(maintenance) == 1)
 		failback_refuse(b, "%s is not managed", b->rsc);
 }
@@ -166,14 +166,14 @@ void failback_check(struct failback *b, xmlNode *shown)
 {
 	const char *obstacle = failback_obstacle(b, shown);
 
-	if (obstacle != NULL)
+	if (obstacle != nullptr)
 		failback_refuse(b, "%s", obstacle);
 	check_managed(b);
 	for (CIBXML_EACH(constraint, b->cfg->constraints, "rsc_location"))
 		if (move_leftover_is(constraint) && cibxml_has(constraint, "rsc", b->rsc) &&
-		    failback_run_of(constraint) == NULL)
+		    failback_run_of(constraint) == nullptr)
 			check_leftover(b, constraint);
-	if (b->earlier != NULL)
+	if (b->earlier != nullptr)
 		failback_warn(
 			b,
 			"an earlier move to %s is under way, and this one would interrupt it; "

@@ -46,17 +46,18 @@ struct draft {
 static xmlNode *add_location(const struct draft *d, const char *id, const xmlNode *rsc,
 			     const char *node, int score)
 {
-	xmlNode *x = dom_add(d->constraints, "rsc_location", "id", id, "rsc", cibxml_id(rsc), NULL);
+	xmlNode *x = dom_add(d->constraints, "rsc_location", "id", id, "rsc", cibxml_id(rsc),
+			     nullptr);
 	xmlNode *rule = dom_add(x, "rule", "id", text_make("%s-rule", id), "score",
-				cluster_score_text(score), "boolean-op", "and", NULL);
+				cluster_score_text(score), "boolean-op", "and", nullptr);
 
 	/* The scheduler heeds the role of the rule, not that of its constraint. */
 	if (rsc == d->b->xml ? d->b->role_only : cluster_is_promotable(d->b->cfg, rsc))
 		cibxml_set(rule, "role", schema_has_promoted(d->cib) ? "Promoted" : "Master");
 	dom_add(rule, "expression", "id", text_make("%s-node", id), "attribute", "#uname",
-		"operation", "eq", "value", node, NULL);
+		"operation", "eq", "value", node, nullptr);
 	dom_add(rule, "date_expression", "id", text_make("%s-end", id), "operation", "lt", "end",
-		date_text(d->end), NULL);
+		date_text(d->end), nullptr);
 	return rule;
 }
 
@@ -72,7 +73,7 @@ static void draft_preference(struct draft *d, time_t ban_end)
 	cibxml_set(dom_find(rule, "expression"), "id", text_make("%smove", b->run));
 	/* Not cli-ban-*: crm_resource --ban would merge a later ban with this expired one. */
 	d->end = ban_end;
-	if (b->banned != NULL)
+	if (b->banned != nullptr)
 		(void)add_location(d, text_make("%smove-ban", b->run), b->xml, b->banned,
 				   -SCORE_INFINITY);
 }
@@ -89,7 +90,7 @@ static void add_guard(const struct draft *d, const xmlNode *rsc, const char *att
 
 	dom_add(rule, "expression", "id", text_make("%s-failed", id), "attribute", attribute,
 		"operation", "gt", "type", "number", "value",
-		text_make("%lld", cibvalue_number(present, 0) + tolerated), NULL);
+		text_make("%lld", cibvalue_number(present, 0) + tolerated), nullptr);
 }
 
 /* Pacemaker moves a resource for the sake of one that follows it, but not for a promoted role or a
@@ -100,11 +101,11 @@ static bool may_be_stranded(const struct cluster_config *cfg, const xmlNode *rsc
 		xmlNode *follower = cluster_resource(cfg, cibxml_attribute(x, "rsc"));
 
 		if (cluster_outermost(follower) != rsc &&
-		    dom_find_with(x, "id", cibxml_id(rsc)) == NULL)
+		    dom_find_with(x, "id", cibxml_id(rsc)) == nullptr)
 			continue;
 		if (cluster_is_promotable(cfg, rsc) ||
 		    cibvalue_truth(cibxml_attribute(x, "influence")) == 0 ||
-		    cibvalue_truth(cluster_meta(cfg, rsc, "critical", NULL)) == 0)
+		    cibvalue_truth(cluster_meta(cfg, rsc, "critical", nullptr)) == 0)
 			return true;
 	}
 	return false;
@@ -115,7 +116,7 @@ static bool may_be_stranded(const struct cluster_config *cfg, const xmlNode *rsc
 static bool pulls_others(const struct failback *b, const xmlNode *service)
 {
 	for (ARRAY_EACH(op, b->operation))
-		if (op->primitive != NULL && cluster_is_cloned(op->primitive))
+		if (op->primitive != nullptr && cluster_is_cloned(op->primitive))
 			return false;
 	return !may_be_stranded(b->cfg, service);
 }
@@ -129,7 +130,7 @@ static void guard_against(const struct draft *d, const struct operation *op, con
 	const xmlNode *owner = cluster_outermost(op->primitive);
 	const char *count = text_make("fail-count-%s#%s", op->resource, action);
 
-	if (dom_find_with(d->constraints, "attribute", count) != NULL)
+	if (dom_find_with(d->constraints, "attribute", count) != nullptr)
 		return;
 	add_guard(d, pulls_others(b, owner) ? owner : b->xml, count, tolerated);
 	if (owner != b->xml && cluster_is_promotable(b->cfg, owner))
@@ -149,7 +150,7 @@ static void guard_monitors(const struct draft *d, const struct operation *op)
 
 static bool brings_service(const struct failback *b, const struct operation *op)
 {
-	if (op->primitive == NULL || !cluster_same_name(op->node, b->to) ||
+	if (op->primitive == nullptr || !cluster_same_name(op->node, b->to) ||
 	    !text_is_one_of(op->task, "start", "promote", "migrate_from"))
 		return false;
 	return cluster_outermost(op->primitive) == b->xml ||
@@ -179,7 +180,7 @@ static void draft_alarms(const struct draft *d)
 {
 	const struct failback *b = d->b;
 	struct draft alarm = *d;
-	time_t now = time(NULL);
+	time_t now = time(nullptr);
 
 	for (time_t after_s = FIRST_ALARM_S; b->replans && now + after_s < d->end; after_s *= 2) {
 		const char *id = text_make("%salarm-%lld", b->run, (long long)after_s);
@@ -194,10 +195,10 @@ static void draft_alarms(const struct draft *d)
 /* returns: an array with the constraints of earlier failbacks that this one would replace. */
 static xmlNode **find_leftovers(const struct failback *b, xmlNode *constraints)
 {
-	xmlNode **found = NULL;
+	xmlNode **found = nullptr;
 
 	for (CIBXML_EACH(x, constraints, "rsc_location"))
-		if (failback_run_of(x) != NULL && failback_replaces(b, x))
+		if (failback_run_of(x) != nullptr && failback_replaces(b, x))
 			*ARRAY_APPEND(found) = x;
 	return found;
 }
@@ -207,13 +208,13 @@ bool failback_remove_leftovers_in(const struct failback *b, xmlNode *cib)
 	xmlNode **leftovers = find_leftovers(b, dom_find(cib, "constraints"));
 
 	dom_remove_all(leftovers);
-	return leftovers != NULL;
+	return leftovers != nullptr;
 }
 
 void failback_begin_in(const struct failback *b, xmlNode *cib)
 {
-	struct draft d = { b, cib, dom_find(cib, "constraints"), time(NULL) + SIMULATED_S };
-	xmlNode **replaced = NULL;
+	struct draft d = { b, cib, dom_find(cib, "constraints"), time(nullptr) + SIMULATED_S };
+	xmlNode **replaced = nullptr;
 
 	/* A preference without a lifetime has its own refusal, but ours needs its id. */
 	for (CIBXML_EACH(x, d.constraints, "rsc_location"))
@@ -225,7 +226,7 @@ void failback_begin_in(const struct failback *b, xmlNode *cib)
 
 void failback_end_in(const struct failback *b, xmlNode *cib)
 {
-	xmlNode **ours = NULL;
+	xmlNode **ours = nullptr;
 
 	for (DOM_EACH(x, cib, "rsc_location"))
 		if (text_is_one_of(failback_run_of(x), b->run))
@@ -275,7 +276,7 @@ static int change_cib(struct cibprograms_call command, int if_invalid)
 }
 
 /* Make one atomic change. The patch has no version, because each result of a monitor changes the
- * version of the CIB. in: removed, an array; added, their parent, or NULL.
+ * version of the CIB. in: removed, an array; added, their parent, or nullptr.
  * returns: an exit code, or FAILBACK_REJECTED if the added constraints were rejected. */
 static int patch_live(const struct failback *b, xmlNode *const *removed, xmlNode *added)
 {
@@ -288,16 +289,16 @@ static int patch_live(const struct failback *b, xmlNode *const *removed, xmlNode
 		dom_add(patch, "change", "operation", "delete", "path",
 			text_make(CONSTRAINTS_PATH "/rsc_location[@id='%s']",
 				  cibxml_id(removed[i])),
-			NULL);
+			nullptr);
 	for (CIBXML_EACH(x, added, "rsc_location")) {
 		xmlNode *change = dom_add(patch, "change", "operation", "create", "path",
-					  CONSTRAINTS_PATH, NULL);
+					  CONSTRAINTS_PATH, nullptr);
 
 		cibxml_set(change, "position", text_make("%lu", position++));
 		(void)xmlAddChild(change, xmlDocCopyNode(x, patch->doc, 1));
 	}
 	command.args[2] = scratch_save(patch);
-	code = change_cib(command, added != NULL ? FAILBACK_REJECTED : COMMAND_FAILED);
+	code = change_cib(command, added != nullptr ? FAILBACK_REJECTED : COMMAND_FAILED);
 	scratch_free(command.args[2]);
 	cibxml_free(patch);
 	return code;
@@ -307,9 +308,9 @@ int failback_begin(const struct failback *b)
 {
 	/* A short wait must not cut the move short. But a target that dies and returns gets the
 	 * resource back while the preference lasts. */
-	time_t now = time(NULL), end = now + (time_t)MAX(b->timeout_s, FAILBACK_TIMEOUT_S);
+	time_t now = time(nullptr), end = now + (time_t)MAX(b->timeout_s, FAILBACK_TIMEOUT_S);
 	struct draft d = { b, b->cfg->cib, cibxml_parse("<constraints/>"), end };
-	xmlNode **replaced = NULL;
+	xmlNode **replaced = nullptr;
 	int code;
 
 	/* The guards must outlast operations that begin at the very end. */
@@ -347,12 +348,12 @@ int failback_remove(const struct failback *b, enum failback_part part)
 
 int failback_remove_leftovers(const struct failback *b)
 {
-	return patch_live(b, find_leftovers(b, b->cfg->constraints), NULL);
+	return patch_live(b, find_leftovers(b, b->cfg->constraints), nullptr);
 }
 
 bool failback_has_leftovers(const struct failback *b)
 {
-	return find_leftovers(b, b->cfg->constraints) != NULL;
+	return find_leftovers(b, b->cfg->constraints) != nullptr;
 }
 
 /* `crm_resource --wait` would not do. It asks only the scheduler, and returns during a slow stop

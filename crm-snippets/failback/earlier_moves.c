@@ -11,7 +11,7 @@ const char *failback_run_of(xmlNode *constraint)
 	if (!text_starts_with(id, FAILBACK_ID_PREFIX))
 		id = cibxml_id(constraint);
 	if (!text_starts_with(id, FAILBACK_ID_PREFIX))
-		return NULL;
+		return nullptr;
 	return text_make("%s.", text_before(id, "."));
 }
 
@@ -20,7 +20,7 @@ const char *failback_node_of(xmlNode *constraint)
 {
 	const xmlNode *uname = dom_find(constraint, "expression");
 
-	if (uname != NULL)
+	if (uname != nullptr)
 		return cibxml_attribute(uname, "value");
 	return cibxml_attribute(constraint, "node");
 }
@@ -30,7 +30,8 @@ bool failback_prefers(xmlNode *constraint)
 	return cibvalue_score(cibxml_attribute(dom_find(constraint, "rule"), "score")) > 0;
 }
 
-/* returns: the fail count that a guard watches, without "fail-count-"; NULL if it is no guard. */
+/* returns: the fail count that a guard watches, without "fail-count-"; nullptr if it is no
+ * guard. */
 static const char *count_of(xmlNode *constraint)
 {
 	static const char prefix[] = "fail-count-";
@@ -38,7 +39,7 @@ static const char *count_of(xmlNode *constraint)
 	for (DOM_EACH(x, constraint, "expression"))
 		if (text_starts_with(cibxml_attribute(x, "attribute"), prefix))
 			return cibxml_attribute(x, "attribute") + strlen(prefix);
-	return NULL;
+	return nullptr;
 }
 
 /* Has this run moved our resource, or taken it along? */
@@ -49,7 +50,7 @@ static bool shares_resource(const struct failback *b, const char *run)
 
 		if (!text_is_one_of(failback_run_of(x), run))
 			continue;
-		if (cibxml_has(x, "rsc", b->rsc) || (count != NULL && failback_is_own(b, count)))
+		if (cibxml_has(x, "rsc", b->rsc) || (count != nullptr && failback_is_own(b, count)))
 			return true;
 	}
 	return false;
@@ -61,9 +62,9 @@ bool failback_replaces(const struct failback *b, xmlNode *constraint)
 	bool over;
 
 	/* The id becomes a string in an XPath. No schema allows a quote in it. */
-	if (move_leftover_end(constraint, &over) == NULL || strchr(id, '\'') != NULL)
+	if (move_leftover_end(constraint, &over) == nullptr || strchr(id, '\'') != nullptr)
 		return false;
-	if (run != NULL)
+	if (run != nullptr)
 		return over || shares_resource(b, run);
 	return text_starts_with(id, "cli-prefer-") && cibxml_has(constraint, "rsc", b->rsc);
 }
@@ -72,18 +73,18 @@ bool failback_replaces(const struct failback *b, xmlNode *constraint)
  * they count only while the resource is not at rest. */
 xmlNode *failback_find_earlier(const struct failback *b)
 {
-	xmlNode *guard = NULL;
+	xmlNode *guard = nullptr;
 
 	for (CIBXML_EACH(x, b->cfg->constraints, "rsc_location")) {
 		bool over;
 
 		(void)move_leftover_end(x, &over);
-		if (over || !failback_replaces(b, x) || failback_node_of(x) == NULL)
+		if (over || !failback_replaces(b, x) || failback_node_of(x) == nullptr)
 			continue;
 		if (failback_prefers(x))
 			return x;
-		if (count_of(x) != NULL)
+		if (count_of(x) != nullptr)
 			guard = x;
 	}
-	return failback_place(b, b->before).at_rest ? NULL : guard;
+	return failback_place(b, b->before).at_rest ? nullptr : guard;
 }

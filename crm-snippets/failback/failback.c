@@ -33,7 +33,7 @@ static void find_resource(struct failback *b)
 	const xmlNode *parent;
 
 	b->xml = cluster_resource(b->cfg, b->rsc);
-	if (b->xml == NULL)
+	if (b->xml == nullptr)
 		crm_end(COMMAND_FAILED, "%s: no such resource", b->rsc);
 	parent = b->xml->parent;
 	if (cibxml_is(b->xml, "bundle") || cibxml_is(parent, "bundle"))
@@ -51,14 +51,14 @@ static void find_resource(struct failback *b)
 /* returns: an array with the names of all cluster nodes, remote nodes and guest nodes. */
 static const char **node_names(const struct cluster_config *cfg)
 {
-	const char **names = NULL;
+	const char **names = nullptr;
 
 	for (ARRAY_EACH(n, cfg->node))
 		*ARRAY_APPEND(names) = n->name;
 	for (DOM_EACH(x, cfg->resources, "primitive")) {
-		const char *guest = cluster_own_meta(cfg, x, "remote-node", NULL);
+		const char *guest = cluster_own_meta(cfg, x, "remote-node", nullptr);
 
-		if (guest != NULL)
+		if (guest != nullptr)
 			*ARRAY_APPEND(names) = guest;
 		else if (cluster_agent_has(cfg, x, "provider", "pacemaker") &&
 			 cluster_agent_has(cfg, x, "type", "remote"))
@@ -81,17 +81,17 @@ static void find_target(struct failback *b)
 		}
 		known = text_join(known, ", ", *name);
 	}
-	if (b->to != NULL)
+	if (b->to != nullptr)
 		crm_end(COMMAND_FAILED, "%s: no such node; the nodes are %s", b->to, known);
 	list = scores_of(b->cfg, b->xml, b->promotable);
 	for (ARRAY_EACH(name, names)) {
 		int score = scores_on(list, *name);
 
 		if (score >= best)
-			b->to = score > best ? *name : NULL;
+			b->to = score > best ? *name : nullptr;
 		best = score > best ? score : best;
 	}
-	if (b->to == NULL)
+	if (b->to == nullptr)
 		crm_end(COMMAND_FAILED, "the scores of %s prefer no node: specify one with --to",
 			b->rsc);
 }
@@ -104,7 +104,7 @@ static int report_objections(const struct findings *all, bool force)
 			    f->reason);
 	if (finding_count(all, SEVERITY_ERROR) != 0)
 		return COMMAND_UNSAFE;
-	if (all->finding == NULL || force)
+	if (all->finding == nullptr || force)
 		return COMMAND_DONE;
 	crm_message("refused because of the warnings; use --force to move anyway");
 	return COMMAND_UNSAFE;
@@ -138,16 +138,16 @@ static int decide(struct failback *b, xmlNode *shown, bool dry_run)
 	int code;
 
 	(void)printf("%s\n", p.text);
-	if (earlier != NULL && failback_is_busy(b))
+	if (earlier != nullptr && failback_is_busy(b))
 		b->earlier = earlier;
-	if (b->earlier != NULL && cluster_same_name(failback_node_of(b->earlier), b->to))
+	if (b->earlier != nullptr && cluster_same_name(failback_node_of(b->earlier), b->to))
 		return follow_earlier(b, dry_run);
 	if (p.scattered)
 		crm_end(COMMAND_UNSAFE,
 			"refused: %s runs on several nodes, but can only be moved from a single "
 			"node",
 			b->rsc);
-	if (p.there && b->earlier == NULL)
+	if (p.there && b->earlier == nullptr)
 		return stay(b, dry_run);
 	failback_check(b, shown);
 	failback_plan(b);
@@ -164,7 +164,7 @@ static xmlNode *read_status(struct failback *b)
 	int code;
 	xmlNode *shown = failback_read_status(b->cib, 0, &code);
 
-	if (shown == NULL)
+	if (shown == nullptr)
 		crm_end(runner_exit(code), "cannot get the cluster's status from crm_mon");
 	b->before = simulate_places(b->cfg, dom_find(shown, "resources"));
 	b->expected = b->before;
@@ -177,7 +177,7 @@ static int clear(struct failback *b, const char *config)
 	xmlNode *shown;
 	int code;
 
-	b->cfg = crm_open(NULL, config, false);
+	b->cfg = crm_open(nullptr, config, false);
 	find_resource(b);
 	shown = read_status(b);
 	code = failback_await_idle(b);
@@ -185,7 +185,7 @@ static int clear(struct failback *b, const char *config)
 	if (code != COMMAND_DONE)
 		return code;
 	/* Meanwhile, another tool may have replaced our preference by its own. */
-	b->cfg = crm_open(NULL, config, false);
+	b->cfg = crm_open(nullptr, config, false);
 	find_resource(b);
 	if (!failback_has_leftovers(b)) {
 		(void)printf("no failback has left constraints for %s\n", b->rsc);
@@ -221,7 +221,7 @@ static int attempt(const struct failback *asked, const char *config, bool dry_ru
 
 int failback_main(int argc, char **argv)
 {
-	const char *config = NULL;
+	const char *config = nullptr;
 	struct failback b = { .timeout_s = FAILBACK_TIMEOUT_S };
 	bool dry_run = false, clears = false;
 	const struct command_option options[] = {
@@ -235,7 +235,7 @@ int failback_main(int argc, char **argv)
 		  .number = &b.timeout_s,
 		  .least = FAILBACK_TIMEOUT_MIN_S,
 		  .most = FAILBACK_TIMEOUT_MAX_S },
-		{ .name = NULL },
+		{ .name = nullptr },
 	};
 	const struct command_line line = {
 		"failback", failback_help, options, 1, 1, "one RESOURCE"
@@ -244,9 +244,9 @@ int failback_main(int argc, char **argv)
 
 	if (code != COMMAND_GO_ON)
 		return code;
-	if (b.cib != NULL && !dry_run)
+	if (b.cib != nullptr && !dry_run)
 		return command_refuse(COMMAND_USAGE, "--cib requires --dry-run");
-	if (clears && (dry_run || b.to != NULL))
+	if (clears && (dry_run || b.to != nullptr))
 		return command_refuse(COMMAND_USAGE, "--clear takes neither --to nor --dry-run");
 	b.rsc = argv[0];
 	if (clears)

@@ -27,7 +27,7 @@ void failback_notice_suspension(void)
 {
 	const struct sigaction action = { .sa_handler = on_continue, .sa_flags = SA_RESTART };
 
-	(void)sigaction(SIGCONT, &action, NULL);
+	(void)sigaction(SIGCONT, &action, nullptr);
 }
 
 /* Look once more, because the simulations have taken time. returns: an exit code. */
@@ -39,7 +39,7 @@ static int check_again(struct move *m)
 		return command_refuse(COMMAND_FAILED, "interrupted: nothing was moved");
 	if (m->seen.blind)
 		return command_refuse(COMMAND_FAILED, "crm_mon does not answer: nothing was moved");
-	if (m->seen.setback != NULL)
+	if (m->seen.setback != nullptr)
 		return command_refuse(COMMAND_UNSAFE, "refused: nothing was moved");
 	return COMMAND_DONE;
 }
@@ -49,7 +49,7 @@ static void wait_for_idle(struct move *m, bool wary)
 {
 	while (!runner_stopped()) {
 		failback_look(&m->seen);
-		if (m->seen.waiting == NULL || (wary && m->seen.setback != NULL) ||
+		if (m->seen.waiting == nullptr || (wary && m->seen.setback != nullptr) ||
 		    clock_now_ms() - m->seen.start_ms >= m->b->timeout_s * 1000)
 			return;
 		clock_sleep_ms(MOVE_POLL_MS);
@@ -72,13 +72,13 @@ static int finish(struct move *m)
 	int code;
 
 	wait_for_idle(m, true);
-	if (m->seen.waiting != NULL && m->seen.setback == NULL)
+	if (m->seen.waiting != nullptr && m->seen.setback == nullptr)
 		return COMMAND_FAILED;
 	code = remove_and_wait(m, FAILBACK_PREFERENCE);
 	if (code != COMMAND_DONE)
 		return code;
 	/* Until Pacemaker is idle without the preference, an operation can need its guard. */
-	if (m->seen.waiting != NULL || runner_stopped())
+	if (m->seen.waiting != nullptr || runner_stopped())
 		return COMMAND_FAILED;
 	return remove_and_wait(m, FAILBACK_ALL);
 }
@@ -113,7 +113,7 @@ int failback_follow(const struct failback *b)
 	m.seen.start_ms = clock_now_ms();
 	m.seen.waiting = "the earlier move";
 	wait_for_idle(&m, false);
-	if (failback_run_of(b->earlier) != NULL)
+	if (failback_run_of(b->earlier) != nullptr)
 		failback_name_leftovers(b);
 	return failback_report(&m.seen) ? COMMAND_DONE : COMMAND_FAILED;
 }
@@ -124,13 +124,13 @@ int failback_await_idle(const struct failback *b)
 
 	m.seen.start_ms = clock_now_ms();
 	failback_look(&m.seen);
-	if (m.seen.waiting != NULL) {
+	if (m.seen.waiting != nullptr) {
 		crm_message("waiting for: %s", m.seen.waiting);
 		wait_for_idle(&m, false);
 	}
 	if (runner_stopped())
 		return command_refuse(COMMAND_FAILED, "interrupted: nothing was removed");
-	if (m.seen.waiting != NULL)
+	if (m.seen.waiting != nullptr)
 		return command_refuse(COMMAND_FAILED,
 				      "given up waiting for: %s; nothing was removed",
 				      m.seen.waiting);

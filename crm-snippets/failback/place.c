@@ -13,7 +13,7 @@ xmlNode *failback_read_status(const char *cib, unsigned int flags, int *code)
 
 bool failback_is_off(const struct failback *b, const xmlNode *primitive)
 {
-	const char *role = cluster_meta(b->cfg, primitive, "target-role", NULL);
+	const char *role = cluster_meta(b->cfg, primitive, "target-role", nullptr);
 
 	return cibvalue_is(role, "Stopped") ||
 	       (b->promotable && (cibvalue_is(role, "Unpromoted") || cibvalue_is(role, "Slave")));
@@ -28,13 +28,13 @@ bool failback_is_own(const struct failback *b, const char *id)
 /* What the members of the resource are doing. */
 struct activity {
 	const char **node;  /* an array of the nodes that have one */
-	const char *change; /* such as "is starting on node1", or NULL */
+	const char *change; /* such as "is starting on node1", or nullptr */
 	bool pending;	    /* an operation is pending, if only a first monitor */
 	bool missing;	    /* one of them is on no node */
 	bool failed;
 };
 
-/* returns: the words for a pending operation that changes the resource, or NULL. */
+/* returns: the words for a pending operation that changes the resource, or nullptr. */
 static const char *change_text(const struct failback *b, const struct place *at)
 {
 	static const struct {
@@ -53,7 +53,7 @@ static const char *change_text(const struct failback *b, const struct place *at)
 		if (changes[i].promotable == b->promotable &&
 		    cibvalue_is(at->pending, changes[i].pending))
 			return text_make("%s %s", changes[i].text, at->node);
-	return NULL;
+	return nullptr;
 }
 
 static void add_node(struct activity *m, const char *node)
@@ -72,8 +72,8 @@ static void add_member(const struct failback *b, const struct place *all, const 
 	for (ARRAY_EACH(at, all)) {
 		if (at->primitive != primitive)
 			continue;
-		m->pending = m->pending || at->pending != NULL;
-		if (m->change == NULL)
+		m->pending = m->pending || at->pending != nullptr;
+		if (m->change == nullptr)
 			m->change = change_text(b, at);
 		if (b->promotable && (!at->promoted || at->failed))
 			continue;
@@ -88,9 +88,9 @@ static const char *state_text(const struct failback *b, const struct activity *m
 {
 	const char *nodes = "";
 
-	if (m->change != NULL)
+	if (m->change != nullptr)
 		return m->change;
-	if (m->node == NULL)
+	if (m->node == nullptr)
 		return b->promotable ? "is not promoted" : "is stopped";
 	for (ARRAY_EACH(node, m->node))
 		nodes = text_join(nodes, " and ", *node);
@@ -104,7 +104,7 @@ struct failback_place failback_place(const struct failback *b, const struct plac
 {
 	const xmlNode *first = dom_find(b->xml, "primitive");
 	struct failback_place p = { .node = "" };
-	struct activity m = { 0 };
+	struct activity m = {};
 
 	for (DOM_EACH(x, b->xml, "primitive")) {
 		bool off = failback_is_off(b, x);
@@ -116,10 +116,10 @@ struct failback_place failback_place(const struct failback *b, const struct plac
 			break;
 	}
 	p.scattered = array_count(m.node) > 1;
-	if (m.node != NULL && !p.scattered && !m.missing)
+	if (m.node != nullptr && !p.scattered && !m.missing)
 		p.node = m.node[0];
 	p.text = text_make("%s %s", b->rsc, state_text(b, &m));
-	p.between = m.node != NULL && m.missing && m.change == NULL;
+	p.between = m.node != nullptr && m.missing && m.change == nullptr;
 	p.at_rest = !m.pending && p.node[0] != 0;
 	p.there = p.at_rest && cluster_same_name(b->to, p.node);
 	return p;
@@ -135,7 +135,7 @@ static size_t count_instances(const struct place *all, const xmlNode *primitive,
 	return count;
 }
 
-/* returns: what the primitive has lost, or NULL. */
+/* returns: what the primitive has lost, or nullptr. */
 static const char *loss_of(const struct failback *b, const struct place *after, const xmlNode *x)
 {
 	size_t had = count_instances(b->expected, x, false), has = count_instances(after, x, false);
@@ -144,7 +144,7 @@ static const char *loss_of(const struct failback *b, const struct place *after, 
 		return cibxml_id(x);
 	if (count_instances(after, x, true) < count_instances(b->expected, x, true))
 		return text_make("%s (promoted)", cibxml_id(x));
-	return has < had ? text_make("a copy of %s", cibxml_id(x)) : NULL;
+	return has < had ? text_make("a copy of %s", cibxml_id(x)) : nullptr;
 }
 
 const char *failback_losses(const struct failback *b, const struct place *after)
@@ -154,7 +154,7 @@ const char *failback_losses(const struct failback *b, const struct place *after)
 	for (DOM_EACH(x, b->cfg->resources, "primitive")) {
 		const char *loss = loss_of(b, after, x);
 
-		if (loss != NULL)
+		if (loss != nullptr)
 			names = text_join(names, ", ", loss);
 	}
 	return names;

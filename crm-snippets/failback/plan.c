@@ -64,7 +64,7 @@ static xmlNode *cib_after(struct failback *b, const struct trial_step *move)
 	failback_end_in(b, cib);
 	cibservices_open(&c, cib);
 	for (ARRAY_EACH(demote, move->operation)) {
-		if (demote->primitive == NULL || !text_is_one_of(demote->task, "demote"))
+		if (demote->primitive == nullptr || !text_is_one_of(demote->task, "demote"))
 			continue;
 		for (ARRAY_EACH(op, move->operation))
 			if (op->primitive == demote->primitive &&
@@ -80,7 +80,7 @@ static void add_to_plan(struct failback *b, const struct trial_step *step)
 {
 	b->replans = b->replans || step->transitions > 1;
 	for (ARRAY_EACH(op, step->operation)) {
-		if (b->operation == NULL)
+		if (b->operation == nullptr)
 			(void)printf("steps to move %s to %s:\n", b->rsc, b->to);
 		*ARRAY_APPEND(b->operation) = *op;
 		(void)printf("  %zu. %s\n", array_count(b->operation), transition_text(op));
@@ -96,15 +96,15 @@ static void judge_plan(struct failback *b, const struct trial_step *move)
 
 	add_to_plan(b, move);
 	add_to_plan(b, &end);
-	if (b->banned != NULL)
+	if (b->banned != nullptr)
 		(void)printf(
 			"A temporary ban moves it off %s.\n"
 			"It lasts %d s. If stopping takes longer, %s can start there again.\n"
 			"If %s dies and this command too, %s stays down until the ban ends.\n"
 			"A finite stickiness avoids both: see qarb-crm generate --policy=sticky.\n",
 			b->banned, FAILBACK_BAN_S, b->rsc, b->to, b->rsc);
-	if (b->banned != NULL &&
-	    cibvalue_ms(cluster_property(b->cfg, "cluster-recheck-interval", NULL)) == 0)
+	if (b->banned != nullptr &&
+	    cibvalue_ms(cluster_property(b->cfg, "cluster-recheck-interval", nullptr)) == 0)
 		failback_warn(b, "cluster-recheck-interval is 0: if this command dies, Pacemaker "
 				 "does not notice that the ban has expired");
 	if (lost[0] != 0)
@@ -124,7 +124,7 @@ static bool try_move(struct failback *b, const char *banned, bool role_only,
 {
 	xmlNode *cib = simulate_copy(b->cfg, false);
 
-	if (move->cib != NULL)
+	if (move->cib != nullptr)
 		trial_step_free(move);
 	b->banned = banned;
 	b->role_only = role_only;
@@ -143,8 +143,8 @@ static bool try_role_first(struct failback *b, const char *banned, struct trial_
 
 void failback_plan(struct failback *b)
 {
-	struct trial_step move = { 0 };
-	bool arrives = try_role_first(b, NULL, &move);
+	struct trial_step move = {};
+	bool arrives = try_role_first(b, nullptr, &move);
 	struct failback_place p = failback_place(b, move.at);
 
 	/* The preference ties with a stickiness of INFINITY, and then the resource stays. */
@@ -172,9 +172,9 @@ static bool is_busy_with(const struct failback *b, xmlNode *cib)
 	trial_step_free(&step);
 	/* The scheduler takes some pending operations for done. */
 	for (ARRAY_EACH(p, b->before))
-		if (p->pending != NULL)
+		if (p->pending != nullptr)
 			return true;
-	return step.operation != NULL;
+	return step.operation != nullptr;
 }
 
 bool failback_is_busy(const struct failback *b)

@@ -23,7 +23,7 @@ struct failback_watch failback_watch(const struct failback *b)
 }
 
 /* The controller is also idle before it has noticed a change, so ask the scheduler.
- * returns: the next operation that the live CIB calls for, or NULL. */
+ * returns: the next operation that the live CIB calls for, or nullptr. */
 static const char *next_operation(const struct failback_watch *w)
 {
 	/* Without --save-output, crm_simulate can leave its copy beside Pacemaker's own CIB. */
@@ -33,14 +33,14 @@ static const char *next_operation(const struct failback_watch *w)
 	};
 	const char *output;
 	int rc = runner_run(command, RUNNER_RETURNS, &output);
-	xmlNode *graph = rc == 0 ? cibxml_read(w->graph_file) : NULL;
+	xmlNode *graph = rc == 0 ? cibxml_read(w->graph_file) : nullptr;
 	struct operation *planned;
 
-	if (graph == NULL)
+	if (graph == nullptr)
 		return "an answer from crm_simulate";
 	planned = transition_read(w->b->cfg, graph);
 	cibxml_free(graph);
-	return planned != NULL ? transition_text(planned) : NULL;
+	return planned != nullptr ? transition_text(planned) : nullptr;
 }
 
 static struct failure read_failure(const xmlNode *x)
@@ -65,17 +65,17 @@ static bool is_old(const struct failback *b, const struct failure *f)
 	return false;
 }
 
-/* returns: the resource that has failed if it is part of the plan, or NULL. */
+/* returns: the resource that has failed if it is part of the plan, or nullptr. */
 static const char *planned_resource(const struct failback *b, const struct failure *f)
 {
 	for (ARRAY_EACH(op, b->operation))
-		if (op->resource != NULL &&
+		if (op->resource != nullptr &&
 		    text_starts_with(f->operation, text_make("%s_%s_", op->resource, f->task)))
 			return op->resource;
-	return NULL;
+	return nullptr;
 }
 
-/* returns: a sentence about an operation of the move that has failed, or NULL. */
+/* returns: a sentence about an operation of the move that has failed, or nullptr. */
 static const char *find_failure(const struct failback *b, xmlNode *shown)
 {
 	for (DOM_EACH(x, shown, "failure")) {
@@ -83,12 +83,13 @@ static const char *find_failure(const struct failback *b, xmlNode *shown)
 		const char *resource = planned_resource(b, &f), *text;
 		const char *reason = cibxml_attribute(x, "exitreason");
 
-		if (resource == NULL || is_old(b, &f))
+		if (resource == nullptr || is_old(b, &f))
 			continue;
 		text = text_make("%s of %s has failed on %s", f.task, resource, f.node);
-		return reason != NULL && reason[0] != 0 ? text_line("%s: %s", text, reason) : text;
+		return reason != nullptr && reason[0] != 0 ? text_line("%s: %s", text, reason)
+							   : text;
 	}
-	return NULL;
+	return nullptr;
 }
 
 static void print_progress(struct failback_watch *w)
@@ -109,30 +110,30 @@ void failback_look(struct failback_watch *w)
 	const char *next = next_operation(w);
 	bool was_hidden = w->hidden;
 	int rc;
-	xmlNode *shown = failback_read_status(NULL, RUNNER_RETURNS, &rc);
+	xmlNode *shown = failback_read_status(nullptr, RUNNER_RETURNS, &rc);
 
-	w->blind = shown == NULL;
+	w->blind = shown == nullptr;
 	if (w->blind) {
 		w->waiting = "an answer from crm_mon";
 		return;
 	}
-	if (w->waiting != NULL)
+	if (w->waiting != nullptr)
 		w->busy_ms = clock_now_ms() - w->start_ms;
 	w->waiting = next;
 	w->at = simulate_places(w->b->cfg, dom_find(shown, "resources"));
 	for (ARRAY_EACH(p, w->at))
-		if (p->pending != NULL && w->waiting == NULL)
+		if (p->pending != nullptr && w->waiting == nullptr)
 			w->waiting = text_make("%s %s on %s", p->pending, cibxml_id(p->primitive),
 					       p->node);
-	w->hidden = next == NULL && w->waiting != NULL;
-	if (was_hidden && w->waiting == NULL)
+	w->hidden = next == nullptr && w->waiting != nullptr;
+	if (was_hidden && w->waiting == nullptr)
 		w->waiting = "the next operation";
-	if (w->setback == NULL) {
+	if (w->setback == nullptr) {
 		w->setback = find_failure(w->b, shown);
-		w->failed = w->setback != NULL;
-		if (!w->failed && w->b->to != NULL)
+		w->failed = w->setback != nullptr;
+		if (!w->failed && w->b->to != nullptr)
 			w->setback = failback_obstacle(w->b, shown);
-		if (w->setback != NULL)
+		if (w->setback != nullptr)
 			crm_message("%s", w->setback);
 	}
 	cibxml_free(shown);
@@ -180,7 +181,7 @@ bool failback_report(const struct failback_watch *w)
 	struct failback_place p = failback_place(b, w->at);
 	const char *lost = failback_losses(b, w->at);
 
-	if (p.there && lost[0] == 0 && w->waiting == NULL) {
+	if (p.there && lost[0] == 0 && w->waiting == nullptr) {
 		if (w->follows)
 			(void)printf("%s runs on %s; the earlier move has ended\n", b->rsc, b->to);
 		else
@@ -193,9 +194,9 @@ bool failback_report(const struct failback_watch *w)
 			"before you try again, repair the cause and run crm_resource --cleanup");
 	if (lost[0] != 0)
 		crm_message("down: %s", lost);
-	if (w->waiting != NULL && runner_stopped())
+	if (w->waiting != nullptr && runner_stopped())
 		crm_message("interrupted, and Pacemaker goes on; last seen: %s", p.text);
-	else if (w->waiting != NULL)
+	else if (w->waiting != nullptr)
 		crm_message("given up waiting for: %s; Pacemaker goes on; last seen: %s",
 			    w->waiting, p.text);
 	else if (p.there)

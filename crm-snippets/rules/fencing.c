@@ -8,26 +8,26 @@
 struct fencing {
 	const struct cluster_config *cfg;
 	enum cibdevice_answer fenced;
-	xmlNode **level;	/* its topology levels */
-	const xmlNode *stopped; /* a device that could fence it if it were not stopped, or NULL */
-	const xmlNode *qarb;	/* a device with fence_qarb that can do so, or NULL */
-	bool other;		/* there is a device with another agent */
-	bool refusing;		/* a fence_qarb is left out, because it would refuse */
+	xmlNode **level; /* its topology levels */
+	const xmlNode
+		*stopped;    /* a device that could fence it if it were not stopped, or nullptr */
+	const xmlNode *qarb; /* a device with fence_qarb that can do so, or nullptr */
+	bool other;	     /* there is a device with another agent */
+	bool refusing;	     /* a fence_qarb is left out, because it would refuse */
 };
 
 /* fence_qarb refuses a node whose silence would prove nothing. */
 static bool would_refuse(const struct cluster_config *cfg, const xmlNode *device)
 {
-	if (cfg->corosync == NULL || cfg->watchdog_resets)
+	if (cfg->corosync == nullptr || cfg->watchdog_resets)
 		return false;
-	return cibvalue_score(cluster_parameter(cfg, device, "unsafe_silence", NULL)) <= 0;
+	return cibvalue_score(cluster_parameter(cfg, device, "unsafe_silence", nullptr)) <= 0;
 }
 
-static bool note_device(const struct cibdevice *d, const xmlNode *node, void *user)
+static bool note_device(const struct cibdevice *d, const xmlNode *, void *user)
 {
 	struct fencing *x = user;
 
-	(void)node;
 	if (cibdevice_needs_crash(d))
 		return false;
 	if (cibdevice_is_disabled(d)) {
@@ -53,7 +53,7 @@ static struct fencing fencing_of(const struct cluster_config *cfg, const struct 
 					      .user = &x };
 
 	/* The rule node-names reports a node that the CIB lacks. A single node needs no fencing. */
-	if (cibxml_attribute(n->xml, "uname") == NULL || array_count(cfg->node) == 1)
+	if (cibxml_attribute(n->xml, "uname") == nullptr || array_count(cfg->node) == 1)
 		return x;
 	for (CIBXML_EACH(l, cibxml_child(cfg->configuration, "fencing-topology"), "fencing-level"))
 		if (cibfencer_uses_level(&q, l))
@@ -83,7 +83,7 @@ void end_consensus_check(struct cluster_config *cfg, struct findings *out)
 
 static bool fencing_is_disabled(const struct cluster_config *cfg)
 {
-	return cibvalue_truth(cluster_property(cfg, "stonith-enabled", NULL)) == 0;
+	return cibvalue_truth(cluster_property(cfg, "stonith-enabled", nullptr)) == 0;
 }
 
 static void advise_start(struct findings *out, const char *device)
@@ -98,7 +98,7 @@ static void advise_start(struct findings *out, const char *device)
 static void report_unchecked(const struct cluster_config *cfg, enum cibdevice_answer answer,
 			     struct findings *out)
 {
-	const char *names = "", **ids = NULL;
+	const char *names = "", **ids = nullptr;
 
 	for (ARRAY_EACH(n, cfg->node)) {
 		struct fencing x = fencing_of(cfg, n);
@@ -110,9 +110,9 @@ static void report_unchecked(const struct cluster_config *cfg, enum cibdevice_an
 		for (ARRAY_EACH(level, x.level))
 			*ARRAY_APPEND(ids) = cibxml_id(*level);
 	}
-	if (ids == NULL)
+	if (ids == nullptr)
 		return;
-	finding_add(out, SEVERITY_INFO, NULL, "the fencing of %s was not checked: %s", names,
+	finding_add(out, SEVERITY_INFO, nullptr, "the fencing of %s was not checked: %s", names,
 		    cibfencer_doubt(answer));
 	for (ARRAY_EACH(id, ids))
 		finding_add_id(out, *id);
@@ -137,22 +137,22 @@ void node_unfenced_check(struct cluster_config *cfg, struct findings *out)
 		finding_add(out, SEVERITY_ERROR, cibxml_id(n->xml),
 			    "no fencing device %scan fence %s: when it fails, its services are "
 			    "never recovered",
-			    x.level != NULL ? "in its fencing levels " : "", n->name);
+			    x.level != nullptr ? "in its fencing levels " : "", n->name);
 		finding_add_ids(out, x.level);
-		if (x.stopped != NULL)
+		if (x.stopped != nullptr)
 			advise_start(out, cibxml_id(x.stopped));
 		else if (x.refusing)
 			finding_remedy(out,
 				       "fence_qarb needs a watchdog, and the default on_poison: "
 				       "read fence_qarb(8), and run 'qarbctl set "
 				       "watchdog=/dev/watchdog on_poison=reboot'");
-		else if (x.level != NULL)
+		else if (x.level != nullptr)
 			finding_remedy(
 				out,
 				"give %s a level whose devices can all fence it from another node; "
 				"levels by name hide those by pattern or attribute",
 				n->name);
-		else if (x.other || x.qarb != NULL)
+		else if (x.other || x.qarb != nullptr)
 			finding_remedy(out, "let the device of %s run on another node", n->name);
 		else
 			finding_remedy(
@@ -172,7 +172,7 @@ void fence_qarb_alone_check(struct cluster_config *cfg, struct findings *out)
 	for (ARRAY_EACH(n, cfg->node)) {
 		struct fencing x = fencing_of(cfg, n);
 
-		if (x.qarb == NULL || x.other)
+		if (x.qarb == nullptr || x.other)
 			continue;
 		finding_add(
 			out, SEVERITY_WARNING, cibxml_id(n->xml),

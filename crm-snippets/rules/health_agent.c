@@ -19,14 +19,14 @@ static void check_agent(struct cluster_config *cfg, const xmlNode *rsc, struct f
 	const char *features = cibxml_attribute(xmlDocGetRootElement(rsc->doc), "crm_feature_set");
 	const char *id = cibxml_id(rsc);
 
-	if (features != NULL && strverscmp(features, PACEMAKER_2_1_3) < 0) {
+	if (features != nullptr && strverscmp(features, PACEMAKER_2_1_3) < 0) {
 		finding_add(
 			out, SEVERITY_WARNING, id,
 			"%s needs Pacemaker 2.1.3 to move services: with this version it reports "
 			"yellow in place of red",
 			id);
 		finding_remedy(out, "upgrade Pacemaker on all nodes, or delete %s", id);
-	} else if (cibvalue_truth(cluster_meta(cfg, rsc, "allow-unhealthy-nodes", NULL)) != 1) {
+	} else if (cibvalue_truth(cluster_meta(cfg, rsc, "allow-unhealthy-nodes", nullptr)) != 1) {
 		finding_add(out, SEVERITY_WARNING, id,
 			    "Pacemaker stops %s on a red node, so the services there restart again "
 			    "and again",
@@ -37,9 +37,9 @@ static void check_agent(struct cluster_config *cfg, const xmlNode *rsc, struct f
 
 void health_agent_check(struct cluster_config *cfg, struct findings *out)
 {
-	const char *strategy = cluster_property(cfg, "node-health-strategy", NULL);
+	const char *strategy = cluster_property(cfg, "node-health-strategy", nullptr);
 
-	if (strategy == NULL || cibvalue_is(strategy, "none"))
+	if (strategy == nullptr || cibvalue_is(strategy, "none"))
 		return;
 	for (DOM_EACH(rsc, cfg->resources, "primitive"))
 		if (is_health_agent(cfg, rsc))

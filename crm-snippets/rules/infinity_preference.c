@@ -6,21 +6,21 @@
 static const char *only_node(struct cluster_config *cfg, xmlNode *rsc)
 {
 	struct score *list = scores_of(cfg, rsc, false);
-	const char *only = NULL;
+	const char *only = nullptr;
 
 	for (ARRAY_EACH(score, list)) {
 		if (score->value < 0)
 			continue;
-		if (only != NULL && !cluster_same_name(only, score->node))
-			return NULL;
+		if (only != nullptr && !cluster_same_name(only, score->node))
+			return nullptr;
 		only = score->node;
 	}
-	return array_count(cfg->node) > 1 ? only : NULL;
+	return array_count(cfg->node) > 1 ? only : nullptr;
 }
 
 const char *infinity_wanted_node(struct cluster_config *cfg, xmlNode *rsc)
 {
-	const char *wanted = NULL;
+	const char *wanted = nullptr;
 
 	for (int promoted = 0; promoted < 2; promoted++) {
 		struct score *list = scores_of(cfg, rsc, promoted != 0);
@@ -37,10 +37,10 @@ void infinity_check_service(struct cluster_config *cfg, xmlNode *rsc, struct fin
 	const char *id = cibxml_id(rsc), *only = only_node(cfg, rsc), *other;
 	const struct finding *x;
 
-	if (only == NULL || !cluster_has_service(cfg, rsc))
+	if (only == nullptr || !cluster_has_service(cfg, rsc))
 		return;
-	finding_add(out, SEVERITY_ERROR, NULL, "%s may run only on %s, so it cannot fail over", id,
-		    only);
+	finding_add(out, SEVERITY_ERROR, nullptr, "%s may run only on %s, so it cannot fail over",
+		    id, only);
 	scores_add_ids(cfg, rsc, true, out);
 	x = finding_last(out);
 	other = cfg->node[cluster_same_name(cfg->node[0].name, only) ? 1 : 0].name;
@@ -65,13 +65,13 @@ void infinity_preference_check(struct cluster_config *cfg, struct findings *out)
 
 		if (!cibobstacle_is_pinned(&cluster, rsc))
 			infinity_check_service(cfg, rsc, out);
-		if (trial == NULL || wanted == NULL || only_node(cfg, rsc) != NULL)
+		if (trial == nullptr || wanted == nullptr || only_node(cfg, rsc) != nullptr)
 			continue;
 		for (ARRAY_EACH(s, trial->step)) {
 			if (s->event != TRIAL_RETURNS || !cluster_same_name(s->node, wanted) ||
 			    !trial_interrupts(s, id))
 				continue;
-			finding_add(out, SEVERITY_WARNING, NULL,
+			finding_add(out, SEVERITY_WARNING, nullptr,
 				    "%s prefers %s with a score of INFINITY, which no stickiness "
 				    "outweighs: when %s returns, %s moves back to it",
 				    id, wanted, wanted, id);

@@ -5,7 +5,7 @@
 /* A failback that does not reach its end leaves several constraints. They make one finding. */
 static void check_failbacks(const struct cluster_config *cfg, struct findings *out)
 {
-	xmlNode **left = NULL;
+	xmlNode **left = nullptr;
 	bool all_over = true;
 
 	for (CIBXML_EACH(constraint, cfg->constraints, "rsc_location")) {
@@ -17,10 +17,10 @@ static void check_failbacks(const struct cluster_config *cfg, struct findings *o
 		all_over = all_over && over;
 		*ARRAY_APPEND(left) = constraint;
 	}
-	if (left == NULL)
+	if (left == nullptr)
 		return;
 	finding_add(
-		out, SEVERITY_INFO, NULL, "an unfinished failback has left constraints; %s",
+		out, SEVERITY_INFO, nullptr, "an unfinished failback has left constraints; %s",
 		all_over ? "they have expired"
 			 : "until they expire, failures on its target can ban the service there");
 	finding_add_ids(out, left);
@@ -40,14 +40,14 @@ void move_leftover_check(struct cluster_config *cfg, struct findings *out)
 		bool over;
 		const char *end = move_leftover_end(constraint, &over);
 
-		if (!move_leftover_is(constraint) || rsc == NULL || (end != NULL && !over))
+		if (!move_leftover_is(constraint) || rsc == nullptr || (end != nullptr && !over))
 			continue;
-		finding_add(out, end != NULL ? SEVERITY_INFO : SEVERITY_WARNING,
+		finding_add(out, end != nullptr ? SEVERITY_INFO : SEVERITY_WARNING,
 			    cibxml_id(constraint),
 			    "a move or ban of %s left this constraint behind%s", rsc,
-			    end != NULL ? text_make("; its lifetime ended at %s", end)
-					: "; it has no lifetime, so it overrides all "
-					  "preferences until it is cleared");
+			    end != nullptr ? text_make("; its lifetime ended at %s", end)
+					   : "; it has no lifetime, so it overrides all "
+					     "preferences until it is cleared");
 		finding_remedy(out, "crm_resource --clear --resource %s%s", text_word(rsc),
 			       end ? " --expired" : "");
 	}
@@ -58,7 +58,7 @@ void drbd_fence_check(struct cluster_config *cfg, struct findings *out)
 	for (CIBXML_EACH(constraint, cfg->constraints, "rsc_location")) {
 		const char *id = cibxml_id(constraint);
 
-		if (!drbd_fence_is(constraint) || cibxml_attribute(constraint, "rsc") == NULL)
+		if (!drbd_fence_is(constraint) || cibxml_attribute(constraint, "rsc") == nullptr)
 			continue;
 		finding_add(out, SEVERITY_WARNING, id, "%s: no other node can take over",
 			    drbd_fence_text(constraint));

@@ -6,12 +6,12 @@ static void check_nameless(const struct cluster_config *cfg, struct findings *ou
 {
 	if (cfg->nameless_count == 0)
 		return;
-	finding_add(out, SEVERITY_WARNING, NULL,
+	finding_add(out, SEVERITY_WARNING, nullptr,
 		    "corosync.conf's nodelist has %u node%s without a name: evictions and "
 		    "fence_qarb need the name to identify a node",
 		    cfg->nameless_count, cfg->nameless_count == 1 ? "" : "s");
 	for (ARRAY_EACH(n, cfg->node))
-		if (n->in_corosync && n->corosync_name == NULL)
+		if (n->in_corosync && n->corosync_name == nullptr)
 			finding_add_id(out, cibxml_id(n->xml));
 	finding_remedy(out, "give each node a \"name:\" that matches its output of crm_node "
 			    "--name, then run corosync-cfgtool -R");
@@ -40,7 +40,7 @@ static void check_node(const struct cluster_node *n, struct findings *out)
 {
 	const char *word = text_word(n->name);
 
-	if (n->corosync_name != NULL && !cluster_same_name(n->name, n->corosync_name)) {
+	if (n->corosync_name != nullptr && !cluster_same_name(n->name, n->corosync_name)) {
 		finding_add(out, SEVERITY_ERROR, cibxml_id(n->xml),
 			    "node %u is %s in the CIB and %s in corosync.conf", n->id, n->name,
 			    n->corosync_name);
@@ -67,7 +67,7 @@ void node_names_check(struct cluster_config *cfg, struct findings *out)
 	for (ARRAY_EACH(n, cfg->node)) {
 		if (cluster_is_only_in_cib(cfg, n))
 			report_only_in_cib(cfg, n, out);
-		else if (n->xml != NULL && n->in_corosync)
+		else if (n->xml != nullptr && n->in_corosync)
 			check_node(n, out);
 	}
 	check_nameless(cfg, out);

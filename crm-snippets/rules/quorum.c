@@ -14,7 +14,7 @@ void sbd_timeout_check(struct cluster_config *cfg, struct findings *out)
 	uint32_t watchdog_ms = cfg->sbd.watchdog_ms;
 
 	sbd_wait_check(cfg, out);
-	if (cfg->model == NULL || (!armed && fencing_ms == 0))
+	if (cfg->model == nullptr || (!armed && fencing_ms == 0))
 		return;
 	/* With a disk, sbd takes its timeout from the disk's header. */
 	if (cfg->sbd.has_disk)

@@ -62,10 +62,10 @@ bool tie_breaker_clashes_by_scores(struct cluster_config *cfg, xmlNode *rsc);
 /* Parts of a remedy: how to let the node of a service win a tie, and what outranks a priority. */
 const char *tie_breaker_bind_text(const struct cluster_config *cfg, const char *id);
 const char *tie_breaker_role_exception(const struct cluster_config *cfg);
-/* The node that a service prefers with a score of INFINITY, or NULL. */
+/* The node that a service prefers with a score of INFINITY, or nullptr. */
 const char *infinity_wanted_node(struct cluster_config *cfg, xmlNode *rsc);
 /* Sometimes a service stays in place only if other services are sticky too.
- * returns: a remedy that names those services, or NULL. */
+ * returns: a remedy that names those services, or nullptr. */
 const char *stickiness_of_others(struct cluster_config *cfg, const xmlNode *service);
 
 /* A part of the rule sbd-timeout: does Pacemaker give a fencing up before sbd's wait is over? */
@@ -87,19 +87,19 @@ struct plan_change {
 	const char *id;	 /* id of the constraint or of the nvpair */
 	const char *rsc; /* whose stickiness is set: p->rsc or one of its members */
 	const char *node;
-	const char *discovery; /* the constraint's resource-discovery, or NULL */
-	const char *before;    /* the old stickiness, or NULL */
+	const char *discovery; /* the constraint's resource-discovery, or nullptr */
+	const char *before;    /* the old stickiness, or nullptr */
 	int score;
 };
 
 struct plan {
 	const char *rsc;
 	enum plan_policy policy;
-	const char *prefer;	    /* such as "node2,node1", or NULL */
+	const char *prefer;	    /* such as "node2,node1", or nullptr */
 	uint64_t until_ms;	    /* stop searching when trial_cpu_ms() exceeds this; 0: never */
 	bool late;		    /* the plan was refused only because of until_ms */
-	const char *instead;	    /* what the user can do if the plan is refused, or NULL */
-	const char *unusual;	    /* why the usual stickiness was not taken, or NULL */
+	const char *instead;	    /* what the user can do if the plan is refused, or nullptr */
+	const char *unusual;	    /* why the usual stickiness was not taken, or nullptr */
 	bool promoted;		    /* the preferences are for the promoted role */
 	const char *role;	    /* that role's name in the CIB's schema */
 	struct cluster_config next; /* the CIB with all changes made */
@@ -108,14 +108,14 @@ struct plan {
 
 /* Exits if the resource or a node does not exist, or if p->prefer names a banned node.
  * in: cfg, small enough for a trial; p, with rsc, policy, prefer and until_ms set.
- * out: p, to be freed with plan_free(). returns: the reason for a refusal, or NULL. */
+ * out: p, to be freed with plan_free(). returns: the reason for a refusal, or nullptr. */
 const char *plan_make(struct cluster_config *cfg, struct plan *p);
 void plan_free(struct plan *p);
-/* returns: a location's resource-discovery, or NULL for the default. */
+/* returns: a location's resource-discovery, or nullptr for the default. */
 const char *plan_discovery_of(const xmlNode *constraint);
 
 /* paste.c: simulates a plan as single commands of pcs or crm, in the order of its changes.
- * returns: what these commands would do wrong, such as "would stop web on node1", or NULL. */
+ * returns: what these commands would do wrong, such as "would stop web on node1", or nullptr. */
 const char *paste_find_harm(struct cluster_config *cfg, const struct plan *p);
 
 #endif

@@ -28,7 +28,8 @@ static struct limit limit_of_cluster(const struct cluster_config *cfg)
 
 static struct limit limit_of_device(const struct cluster_config *cfg, const xmlNode *device)
 {
-	bool off = text_is_one_of(cluster_property(cfg, "stonith-action", NULL), "off", "poweroff");
+	bool off = text_is_one_of(cluster_property(cfg, "stonith-action", nullptr), "off",
+				  "poweroff");
 	const char *name = off ? "pcmk_off_timeout" : "pcmk_reboot_timeout";
 	struct limit l = { .name = text_make("%s of %s", name, cibxml_id(device)) };
 
@@ -40,7 +41,7 @@ static struct limit limit_of_device(const struct cluster_config *cfg, const xmlN
  * power_timeout if Pacemaker runs it. */
 static long long wait_of_device_s(const struct cluster_config *cfg, const xmlNode *device)
 {
-	long long delay_ms = cibvalue_ms(cluster_parameter(cfg, device, "delay", NULL));
+	long long delay_ms = cibvalue_ms(cluster_parameter(cfg, device, "delay", nullptr));
 
 	return cfg->sbd.msgwait_s + (delay_ms > 0 ? delay_ms / 1000 : 0);
 }
@@ -58,7 +59,7 @@ static bool device_times_out(const struct cluster_config *cfg, const struct cibd
 /* With a negative value, Pacemaker waits for twice the watchdog's timeout. */
 static long long wait_of_watchdog_s(const struct cluster_config *cfg)
 {
-	const char *value = cluster_property(cfg, "stonith-watchdog-timeout", NULL);
+	const char *value = cluster_property(cfg, "stonith-watchdog-timeout", nullptr);
 
 	return (value[0] == '-' ? 2LL * cfg->sbd.watchdog_ms : cibvalue_ms(value)) / 1000;
 }
@@ -68,15 +69,14 @@ static bool watchdog_times_out(const struct cluster_config *cfg)
 {
 	const char *features = cibxml_attribute(cfg->cib, "crm_feature_set");
 
-	if (!cibfencer_has_watchdog(cfg->by_id, cfg->configuration) || features == NULL ||
+	if (!cibfencer_has_watchdog(cfg->by_id, cfg->configuration) || features == nullptr ||
 	    strverscmp(features, PACEMAKER_2_1_8) >= 0)
 		return false;
 	return limit_of_cluster(cfg).seconds * 6 / 5 <= wait_of_watchdog_s(cfg);
 }
 
-static bool device_works(const struct cibdevice *d, const xmlNode *node, void *cfg)
+static bool device_works(const struct cibdevice *d, const xmlNode *, void *cfg)
 {
-	(void)node;
 	return !device_times_out(cfg, d);
 }
 
@@ -91,7 +91,7 @@ static bool blocks_recovery(struct cluster_config *cfg)
 						      .user = cfg,
 						      .without_watchdog = watchdog_times_out(cfg) };
 
-		if (cibxml_attribute(n->xml, "uname") != NULL && !node_is_unfenced(cfg, n) &&
+		if (cibxml_attribute(n->xml, "uname") != nullptr && !node_is_unfenced(cfg, n) &&
 		    cibfencer_judge(&q).fenced == CIBDEVICE_NO)
 			return true;
 	}
@@ -111,9 +111,9 @@ static void report(struct findings *out, bool fatal, const char *means, long lon
 
 void sbd_wait_check(struct cluster_config *cfg, struct findings *out)
 {
-	if (cibvalue_truth(cluster_property(cfg, "stonith-enabled", NULL)) == 0)
+	if (cibvalue_truth(cluster_property(cfg, "stonith-enabled", nullptr)) == 0)
 		return;
-	for (const xmlNode *n = cfg->resources; n != NULL; n = cibxml_walk(cfg->resources, n)) {
+	for (const xmlNode *n = cfg->resources; n != nullptr; n = cibxml_walk(cfg->resources, n)) {
 		const struct cibdevice d = { cfg->by_id, cfg->configuration, n };
 
 		if (cibdevice_is(cfg->by_id, n) && device_times_out(cfg, &d))

@@ -10,32 +10,33 @@
 struct failback_case {
 	const struct trial_step *step;
 	xmlNode **moved;
-	const char *stickiness; /* NULL if no value prevents it */
+	const char *stickiness; /* nullptr if no value prevents it */
 	bool everywhere;	/* it must be set in rsc_defaults */
 };
 
 /* Repeat the step with this stickiness for the moved services, or for all if c->everywhere is set.
- * If value is NULL, remove the anti-colocations instead. */
+ * If value is nullptr, remove the anti-colocations instead. */
 static struct trial_step try_change(const struct cluster_config *cfg, const struct failback_case *c,
 				    const char *value)
 {
 	struct trial_step now = { .event = c->step->event, .node = c->step->node };
 	xmlNode *cib = scratch_read(cfg->trial->step[c->step->after].cib);
 	xmlNode *root = dom_find(cib, "configuration");
-	xmlNode **apart = NULL;
+	xmlNode **apart = nullptr;
 
 	for (DOM_EACH(x, root, "rsc_colocation"))
-		if (value == NULL && cibvalue_score(cibxml_attribute(x, "score")) < 0)
+		if (value == nullptr && cibvalue_score(cibxml_attribute(x, "score")) < 0)
 			*ARRAY_APPEND(apart) = x;
 	dom_remove_all(apart);
 	for (DOM_EACH(x, root, "primitive"))
-		if (value != NULL && !c->everywhere &&
+		if (value != nullptr && !c->everywhere &&
 		    dom_list_has(c->moved, cluster_outermost(cluster_resource(cfg, cibxml_id(x)))))
 			simulate_set_meta(x, "resource-stickiness", value);
-	if (value != NULL && c->everywhere) {
+	if (value != nullptr && c->everywhere) {
 		xmlNode *defaults = dom_find(root, "rsc_defaults");
 
-		simulate_set_meta(defaults != NULL ? defaults : dom_add(root, "rsc_defaults", NULL),
+		simulate_set_meta(defaults != nullptr ? defaults
+						      : dom_add(root, "rsc_defaults", nullptr),
 				  "resource-stickiness", value);
 	}
 	(void)trial_step(cfg, cib, &now);
@@ -60,14 +61,14 @@ static void set_yielding_aside(const struct cluster_config *cfg, struct failback
 			       struct failback_case *intended)
 {
 	struct trial_step now;
-	xmlNode **moved = NULL;
+	xmlNode **moved = nullptr;
 	bool apart = false;
 
 	for (CIBXML_EACH(x, cfg->constraints, "rsc_colocation"))
 		apart = apart || cibvalue_score(cibxml_attribute(x, "score")) < 0;
 	if (!apart)
 		return;
-	now = try_change(cfg, c, NULL);
+	now = try_change(cfg, c, nullptr);
 	for (ARRAY_EACH(x, c->moved))
 		if (dom_list_has(now.interrupted, *x))
 			*ARRAY_APPEND(moved) = *x;
@@ -84,7 +85,7 @@ static void find_remedy(const struct cluster_config *cfg, struct failback_case *
 	c->everywhere = !prevents_move(cfg, c, "INFINITY");
 	if (c->everywhere && !prevents_move(cfg, c, "INFINITY"))
 		return;
-	for (size_t i = 0; i < ARRAY_SIZE(values) && c->stickiness == NULL; i++)
+	for (size_t i = 0; i < ARRAY_SIZE(values) && c->stickiness == nullptr; i++)
 		if (prevents_move(cfg, c, values[i]))
 			c->stickiness = values[i];
 }
@@ -100,18 +101,18 @@ static bool moves_back(const struct cluster_config *cfg, const struct failback_c
 static const char *names_of(const struct cluster_config *cfg, const struct failback_case *c,
 			    bool back, bool others)
 {
-	const char *names = "", *last = NULL;
+	const char *names = "", *last = nullptr;
 
 	for (size_t i = 0; i < array_count(c->moved); i++) {
 		const char *id = cibxml_id(c->moved[i]);
 
 		if (!(moves_back(cfg, c, i) ? back : others))
 			continue;
-		if (last != NULL)
+		if (last != nullptr)
 			names = text_join(names, ", ", last);
 		last = id;
 	}
-	return last != NULL ? text_join(names, " and ", last) : "";
+	return last != nullptr ? text_join(names, " and ", last) : "";
 }
 
 static const char *remedy_text(const struct cluster_config *cfg, const struct failback_case *c)
@@ -127,16 +128,16 @@ const char *stickiness_of_others(struct cluster_config *cfg, const xmlNode *serv
 {
 	const struct trial *t = trial_of(cfg);
 
-	for (size_t i = 1; t != NULL && i < array_count(t->step); i++) {
+	for (size_t i = 1; t != nullptr && i < array_count(t->step); i++) {
 		struct failback_case c = { .step = &t->step[i], .moved = t->step[i].interrupted };
 
 		if (c.step->event != TRIAL_RETURNS || !dom_list_has(c.moved, service))
 			continue;
 		find_remedy(cfg, &c);
-		if (c.stickiness != NULL && (c.everywhere || array_count(c.moved) > 1))
+		if (c.stickiness != nullptr && (c.everywhere || array_count(c.moved) > 1))
 			return remedy_text(cfg, &c);
 	}
-	return NULL;
+	return nullptr;
 }
 
 static bool prefers_node(struct cluster_config *cfg, xmlNode *service, const char *node)
@@ -149,18 +150,18 @@ static bool prefers_node(struct cluster_config *cfg, xmlNode *service, const cha
 	return false;
 }
 
-/* returns: what prevents the move, or NULL. */
+/* returns: what prevents the move, or nullptr. */
 static const char *failback_remedy(struct cluster_config *cfg, struct failback_case *c)
 {
 	find_remedy(cfg, c);
-	if (c->stickiness != NULL)
+	if (c->stickiness != nullptr)
 		return remedy_text(cfg, c);
 	for (ARRAY_EACH(x, c->moved))
 		if (cluster_is_promotable(cfg, *x) && prefers_node(cfg, *x, c->step->node))
 			return text_make("remove the preference of %s: a promoted role has no "
 					 "stickiness of its own",
 					 cibxml_id(*x));
-	return NULL;
+	return nullptr;
 }
 
 /* Without a remedy, the finding is a note. */
@@ -179,17 +180,17 @@ static void report_failback(struct cluster_config *cfg, const struct failback_ca
 	if (others[0] != 0)
 		reason = text_make("%s%s interrupted: %s", reason,
 				   reason[0] != 0 ? "; also" : " services are", others);
-	finding_add(out, remedy != NULL ? SEVERITY_WARNING : SEVERITY_INFO, NULL,
+	finding_add(out, remedy != nullptr ? SEVERITY_WARNING : SEVERITY_INFO, nullptr,
 		    "when %s returns,%s", c->step->node, reason);
 	for (size_t i = 0; i < array_count(c->moved); i++) {
 		const char *id;
 
 		scores_add_ids(cfg, c->moved[i], false, out);
-		if (cluster_meta(cfg, c->moved[i], "resource-stickiness", &id) != NULL)
+		if (cluster_meta(cfg, c->moved[i], "resource-stickiness", &id) != nullptr)
 			finding_add_id(out, id);
 	}
 	finding_remedy(out, "%s",
-		       remedy != NULL
+		       remedy != nullptr
 			       ? remedy
 			       : "none is needed if the services are spread over the nodes on "
 				 "purpose, or if the move makes room for another service");
@@ -209,10 +210,10 @@ static bool is_explained(struct cluster_config *cfg, xmlNode *service, const cha
 void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
 {
 	const struct trial *t = trial_of(cfg);
-	xmlNode **seen = NULL;
+	xmlNode **seen = nullptr;
 	bool shared = tie_breaker_is_shared(cfg);
 
-	for (size_t i = 1; t != NULL && i < array_count(t->step); i++) {
+	for (size_t i = 1; t != nullptr && i < array_count(t->step); i++) {
 		const struct trial_step *s = &t->step[i];
 		struct failback_case c = { .step = s }, intended = c;
 
@@ -229,17 +230,17 @@ void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
 			else
 				*ARRAY_APPEND(c.moved) = service;
 		}
-		if (c.moved != NULL)
+		if (c.moved != nullptr)
 			set_yielding_aside(cfg, &c, &intended);
-		if (c.moved != NULL)
+		if (c.moved != nullptr)
 			report_failback(cfg, &c, failback_remedy(cfg, &c), out);
-		if (intended.moved != NULL)
-			report_failback(cfg, &intended, NULL, out);
+		if (intended.moved != nullptr)
+			report_failback(cfg, &intended, nullptr, out);
 	}
 	trial_progress("", 0, 0);
-	if (t != NULL)
+	if (t != nullptr)
 		return;
-	finding_add(out, SEVERITY_WARNING, NULL,
+	finding_add(out, SEVERITY_WARNING, nullptr,
 		    "%zu nodes with %zu resources are too many to simulate the loss of each "
 		    "node, so it is not known whether services move when a node returns",
 		    array_count(cfg->node), cfg->primitive_count);
@@ -311,7 +312,7 @@ static void check_takeover(const struct cluster_config *cfg, const struct trial_
 			    "stickiness outweighs the colocation (%s)",
 			    cibxml_id(role->primitive), s->node, id, cluster_score_text(c->score));
 		if (cluster_meta(cfg, dom_find(service, "primitive"), "resource-stickiness",
-				 &pair) != NULL)
+				 &pair) != nullptr)
 			finding_add_id(out, pair);
 		advise_stickiness(cfg, s, service, leader, until_ms, out);
 	}
@@ -327,15 +328,15 @@ void stickiness_separates_check(struct cluster_config *cfg, struct findings *out
 {
 	const struct trial *t = trial_of(cfg);
 	uint64_t until_ms = trial_cpu_ms() + TRIAL_REMEDY_MS;
-	xmlNode **seen = NULL;
+	xmlNode **seen = nullptr;
 
-	for (size_t i = 0; t != NULL && i < array_count(t->step); i++)
+	for (size_t i = 0; t != nullptr && i < array_count(t->step); i++)
 		for (ARRAY_EACH(p, t->step[i].before))
 			if (is_taken_over(&t->step[i], p) && trial_cpu_ms() < until_ms)
 				check_takeover(cfg, &t->step[i], p, until_ms, &seen, out);
-	if (t != NULL ? trial_cpu_ms() < until_ms : !cfg->has_promotable)
+	if (t != nullptr ? trial_cpu_ms() < until_ms : !cfg->has_promotable)
 		return;
-	finding_add(out, SEVERITY_INFO, NULL,
+	finding_add(out, SEVERITY_INFO, nullptr,
 		    "not every takeover was simulated, because that would take too long");
 	finding_remedy(out, "check a CIB with fewer resources");
 }
@@ -353,13 +354,13 @@ static bool runs_primitive(const struct trial_step *s, const xmlNode *primitive)
 static xmlNode **find_kept_down(const struct cluster_config *cfg, const struct trial_step *s)
 {
 	const struct failback_case all = { .step = s, .moved = cfg->service };
-	struct trial_step loose = { .at = NULL };
-	xmlNode **found = NULL;
+	struct trial_step loose = { .at = nullptr };
+	xmlNode **found = nullptr;
 
 	for (ARRAY_EACH(p, cfg->trial->step[0].at)) {
 		if (p->service[0] == 0 || runs_primitive(s, p->primitive))
 			continue;
-		if (loose.at == NULL)
+		if (loose.at == nullptr)
 			loose = try_change(cfg, &all, "0");
 		if (runs_primitive(&loose, p->primitive))
 			*ARRAY_APPEND(found) = cluster_resource(cfg, p->service);
@@ -370,11 +371,11 @@ static xmlNode **find_kept_down(const struct cluster_config *cfg, const struct t
 void stickiness_keeps_down_check(struct cluster_config *cfg, struct findings *out)
 {
 	const struct trial *t = trial_of(cfg);
-	xmlNode **seen = NULL;
+	xmlNode **seen = nullptr;
 
-	for (size_t i = 0; t != NULL && i < array_count(t->step); i++) {
+	for (size_t i = 0; t != nullptr && i < array_count(t->step); i++) {
 		const struct trial_step *s = &t->step[i];
-		xmlNode **down = s->event == TRIAL_RETURNS ? find_kept_down(cfg, s) : NULL;
+		xmlNode **down = s->event == TRIAL_RETURNS ? find_kept_down(cfg, s) : nullptr;
 
 		for (ARRAY_EACH(x, down)) {
 			if (dom_list_has(seen, *x))
@@ -394,7 +395,7 @@ void stickiness_keeps_down_check(struct cluster_config *cfg, struct findings *ou
 void stickiness_blocks_move_check(struct cluster_config *cfg, struct findings *out)
 {
 	uint64_t until_ms = trial_cpu_ms() + TRIAL_REMEDY_MS;
-	xmlNode **suspects = NULL, **blocked = NULL;
+	xmlNode **suspects = nullptr, **blocked = nullptr;
 	const char *names = "", *id;
 	size_t tried = 0;
 
@@ -404,22 +405,22 @@ void stickiness_blocks_move_check(struct cluster_config *cfg, struct findings *o
 	for (ARRAY_EACH(x, cfg->service))
 		if (cluster_stickiness(cfg, *x) >= SCORE_INFINITY / 2)
 			*ARRAY_APPEND(suspects) = *x;
-	if (suspects == NULL)
+	if (suspects == nullptr)
 		return;
 	for (; tried < array_count(suspects) && trial_cpu_ms() < until_ms; tried++)
 		if (handover_is_blocked(cfg, cibxml_id(suspects[tried]), suspects))
 			*ARRAY_APPEND(blocked) = suspects[tried];
-	if (blocked == NULL)
+	if (blocked == nullptr)
 		return;
 	for (ARRAY_EACH(x, blocked))
 		names = text_join(names, ", ", cibxml_id(*x));
-	finding_add(out, SEVERITY_INFO, NULL,
+	finding_add(out, SEVERITY_INFO, nullptr,
 		    "'pcs resource move' and 'crm resource move' cannot move %s%s: the stickiness "
 		    "adds up to INFINITY",
 		    names, tried < array_count(suspects) ? " and perhaps others" : "");
 	for (ARRAY_EACH(x, blocked))
 		for (DOM_EACH(member, *x, "primitive"))
-			if (cluster_meta(cfg, member, "resource-stickiness", &id) != NULL)
+			if (cluster_meta(cfg, member, "resource-stickiness", &id) != nullptr)
 				finding_add_id(out, id);
 	finding_remedy(out,
 		       "lower resource-stickiness, usually to %d, or move with 'qarb-crm failback'",

@@ -14,29 +14,30 @@ struct clash {
 static bool find_clash(struct cluster_config *cfg, xmlNode *rsc, struct clash *c)
 {
 	struct score *list = scores_of(cfg, rsc, cluster_is_promotable(cfg, rsc));
-	int *score = NULL;
+	int *score = nullptr;
 
-	*c = (struct clash){ .liked = NULL };
+	*c = (struct clash){ .liked = nullptr };
 	if (cfg->workload && workload_follows(cfg, rsc))
 		return false;
 	for (ARRAY_EACH(n, cfg->node))
 		*ARRAY_APPEND(score) = scores_on(list, n->name);
-	for (size_t a = 0; score != NULL && a < array_count(score); a++) {
+	for (size_t a = 0; score != nullptr && a < array_count(score); a++) {
 		int like = score[a];
 
 		for (size_t b = 0; b < array_count(score) && like >= 0; b++) {
-			int win = cfg->node[b].xml != NULL ? score[b] : like;
+			int win = cfg->node[b].xml != nullptr ? score[b] : like;
 
 			if (!cluster_tie_prefers(cfg, &cfg->node[b], &cfg->node[a]) || like == win)
 				continue;
 			c->follows = c->follows || win > like;
 			/* If there are both a ban and a lower score, report the ban. */
-			if (like < win || (c->liked != NULL && (c->winner_score < 0 || win >= 0)))
+			if (like < win ||
+			    (c->liked != nullptr && (c->winner_score < 0 || win >= 0)))
 				continue;
 			*c = (struct clash){ c->follows, &cfg->node[a], &cfg->node[b], like, win };
 		}
 	}
-	return c->liked != NULL;
+	return c->liked != nullptr;
 }
 
 /* Like find_clash(), but also ignore services that have a weight from "workload: auto". */
@@ -86,7 +87,7 @@ void tie_breaker_check_service(struct cluster_config *cfg, xmlNode *rsc, struct 
 	if (cfg->tie_node != 0)
 		tie = text_make("node %u", cfg->tie_node);
 	if (c.winner_score < 0) {
-		finding_add(out, SEVERITY_WARNING, NULL,
+		finding_add(out, SEVERITY_WARNING, nullptr,
 			    "%s%s may not run on %s, but tie_breaker (%s) lets %s win a tie", id,
 			    role, c.winner->name, tie, c.winner->name);
 		finding_remedy(out,
@@ -95,7 +96,7 @@ void tie_breaker_check_service(struct cluster_config *cfg, xmlNode *rsc, struct 
 			       id, cfg->tie_highest ? "lowest" : "highest",
 			       tie_breaker_bind_text(cfg, id));
 	} else {
-		finding_add(out, SEVERITY_WARNING, NULL,
+		finding_add(out, SEVERITY_WARNING, nullptr,
 			    "%s%s prefers %s (%s) to %s (%s), but tie_breaker (%s) lets %s win "
 			    "a tie between them",
 			    id, role, c.liked->name, cluster_score_text(c.like_score),

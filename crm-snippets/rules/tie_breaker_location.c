@@ -7,15 +7,15 @@ static void advise_generate(struct cluster_config *cfg, const char *id, uint64_t
 			    struct findings *out)
 {
 	struct plan p = { .rsc = id, .policy = PLAN_FOLLOW, .until_ms = until_ms };
-	bool tried = trial_of(cfg) != NULL && trial_cpu_ms() < until_ms;
-	const char *why = tried ? plan_make(cfg, &p) : NULL;
+	bool tried = trial_of(cfg) != nullptr && trial_cpu_ms() < until_ms;
+	const char *why = tried ? plan_make(cfg, &p) : nullptr;
 
 	if (!tried || p.late)
 		finding_remedy(out,
 			       "%s; a change of its scores was not simulated, because that "
 			       "would take too long",
 			       tie_breaker_bind_text(cfg, id));
-	else if (why != NULL)
+	else if (why != nullptr)
 		finding_remedy(out, "%s; its scores cannot be made to follow tie_breaker: %s",
 			       tie_breaker_bind_text(cfg, id), why);
 	else
@@ -31,7 +31,7 @@ void tie_breaker_location_check(struct cluster_config *cfg, struct findings *out
 {
 	bool shared = tie_breaker_is_shared(cfg);
 	uint64_t until_ms = trial_cpu_ms() + TRIAL_REMEDY_MS;
-	xmlNode **against = NULL;
+	xmlNode **against = nullptr;
 
 	for (size_t i = 0; i < array_count(cfg->service); i++) {
 		xmlNode *rsc = cfg->service[i];
@@ -44,10 +44,10 @@ void tie_breaker_location_check(struct cluster_config *cfg, struct findings *out
 		if (by_scores && !shared)
 			advise_generate(cfg, cibxml_id(rsc), until_ms, out);
 	}
-	if (against == NULL)
+	if (against == nullptr)
 		return;
 	/* The services are spread over the nodes, probably on purpose. */
-	finding_add(out, SEVERITY_INFO, NULL,
+	finding_add(out, SEVERITY_INFO, nullptr,
 		    "the services prefer different nodes, and %zu of them would be interrupted "
 		    "in a tie because of scores that contradict tie_breaker",
 		    array_count(against));

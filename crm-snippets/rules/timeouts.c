@@ -19,16 +19,16 @@ struct timeouts {
 	xmlNode **op;
 };
 
-/* in: op, NULL for an operation that is not configured. */
+/* in: op, nullptr for an operation that is not configured. */
 static long long timeouts_of(const struct cluster_config *cfg, const xmlNode *op)
 {
 	const xmlNode *defaults = cibxml_child(cfg->configuration, "op_defaults");
 	const char *text = cibxml_attribute(op, "timeout");
 
-	if (text == NULL)
-		text = cibxml_setting(cfg->by_id, op, "meta_attributes", "timeout", NULL);
-	if (text == NULL)
-		text = cibxml_setting(cfg->by_id, defaults, "meta_attributes", "timeout", NULL);
+	if (text == nullptr)
+		text = cibxml_setting(cfg->by_id, op, "meta_attributes", "timeout", nullptr);
+	if (text == nullptr)
+		text = cibxml_setting(cfg->by_id, defaults, "meta_attributes", "timeout", nullptr);
 	return cibvalue_ms(text) > 0 ? cibvalue_ms(text) : TIMEOUTS_DEFAULT_MS;
 }
 
@@ -40,11 +40,11 @@ static void timeouts_judge(struct timeouts *t, const char *name, xmlNode *op)
 		return;
 	t->text = text_join(t->text, ", ",
 			    text_make("%s %.10g s", name, (double)timeout_ms / 1000));
-	if (op != NULL)
+	if (op != nullptr)
 		*ARRAY_APPEND(t->op) = op;
 }
 
-/* Judge the operations of this name. in: owner, a primitive, a template or NULL.
+/* Judge the operations of this name. in: owner, a primitive, a template or nullptr.
  * returns: whether it has such an operation. */
 static bool timeouts_judge_all(struct timeouts *t, const xmlNode *owner, const char *name)
 {
@@ -67,14 +67,14 @@ static void timeouts_check_primitive(struct timeouts *t, const xmlNode *rsc, str
 	static const char *const names[] = { "monitor", "start",  "stop",
 					     "promote", "demote", "notify" };
 	const xmlNode *template = cibxml_template(t->cfg->by_id, rsc);
-	bool notified = cibvalue_truth(cluster_meta(t->cfg, rsc, "notify", NULL)) == 1;
+	bool notified = cibvalue_truth(cluster_meta(t->cfg, rsc, "notify", nullptr)) == 1;
 
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		if (text_is_one_of(names[i], "notify") && !notified)
 			continue;
 		if (!timeouts_judge_all(t, rsc, names[i]) &&
 		    !timeouts_judge_all(t, template, names[i]))
-			timeouts_judge(t, names[i], NULL);
+			timeouts_judge(t, names[i], nullptr);
 	}
 	if (t->text[0] == 0)
 		return;
@@ -91,9 +91,9 @@ static void timeouts_check_primitive(struct timeouts *t, const xmlNode *rsc, str
 
 static bool timeouts_is_promotable(const struct cluster_config *cfg, const xmlNode *rsc)
 {
-	const xmlNode *bundle = cibxml_is(rsc->parent, "bundle") ? rsc->parent : NULL;
+	const xmlNode *bundle = cibxml_is(rsc->parent, "bundle") ? rsc->parent : nullptr;
 
-	for (const xmlNode *x = bundle; x != NULL; x = cibxml_walk(bundle, x))
+	for (const xmlNode *x = bundle; x != nullptr; x = cibxml_walk(bundle, x))
 		if (cibvalue_number(cibxml_attribute(x, "promoted-max"), 0) > 0)
 			return true;
 	return cluster_is_promotable(cfg, rsc);

@@ -3,14 +3,14 @@
  * weight. */
 #include "crm-snippets/rules/rules.h"
 
-/* Simulate the start of the cluster with an agent disabled. in: agent, NULL for all of them. */
+/* Simulate the start of the cluster with an agent disabled. in: agent, nullptr for all of them. */
 static struct trial_step start_without(const struct cluster_config *cfg, const char *agent)
 {
 	struct trial_step step = { .event = TRIAL_START };
 	xmlNode *cib = simulate_copy(cfg, true);
 
 	for (DOM_EACH(x, cib, "primitive"))
-		if (cluster_is_workload(cfg, x) && (agent == NULL || cibxml_has(x, "id", agent)))
+		if (cluster_is_workload(cfg, x) && (agent == nullptr || cibxml_has(x, "id", agent)))
 			simulate_set_meta(x, "target-role", "Stopped");
 	(void)trial_step(cfg, cib, &step);
 	trial_step_free(&step);
@@ -21,7 +21,7 @@ static bool runs_without(const struct cluster_config *cfg, const char *service, 
 {
 	struct trial_step step = start_without(cfg, agent);
 
-	return trial_runs(&step, service, NULL);
+	return trial_runs(&step, service, nullptr);
 }
 
 /* Two simulations that clear most services, however many agents there are. */
@@ -38,8 +38,8 @@ static bool check_dependent(const struct cluster_config *cfg, const struct start
 	const char *top = cibxml_id(cluster_outermost(b->service));
 
 	/* Ignore a service that would not start anyway, for example in maintenance mode. */
-	if (!trial_runs(&starts->with_all, top, NULL) ||
-	    trial_runs(&starts->with_none, top, NULL) || runs_without(cfg, top, id))
+	if (!trial_runs(&starts->with_all, top, nullptr) ||
+	    trial_runs(&starts->with_none, top, nullptr) || runs_without(cfg, top, id))
 		return false;
 	finding_add(
 		out, SEVERITY_WARNING, cibxml_id(b->agent),
@@ -55,11 +55,11 @@ static bool check_dependent(const struct cluster_config *cfg, const struct start
 static void check_critical(const struct cluster_config *cfg, const struct resource_bond *b,
 			   struct findings *out)
 {
-	const char *critical = cluster_meta(cfg, b->agent, "critical", NULL);
-	const char *missing = cluster_parameter(cfg, b->agent, "on_missing", NULL);
+	const char *critical = cluster_meta(cfg, b->agent, "critical", nullptr);
+	const char *missing = cluster_parameter(cfg, b->agent, "on_missing", nullptr);
 
 	/* on_missing=error shows that the service is meant to follow the agent. */
-	if ((critical != NULL && cibvalue_truth(critical) != 1) || cibvalue_is(missing, "error"))
+	if ((critical != nullptr && cibvalue_truth(critical) != 1) || cibvalue_is(missing, "error"))
 		return;
 	finding_add(out, SEVERITY_WARNING, cibxml_id(b->agent),
 		    "the workload agent %s is critical: if it fails, Pacemaker moves or stops "
@@ -107,7 +107,7 @@ static void check_agent(const struct cluster_config *cfg, const struct resource_
 			struct findings *out)
 {
 	const char *id = cibxml_id(b->agent);
-	const char *role = cluster_own_meta(cfg, b->agent, "target-role", NULL);
+	const char *role = cluster_own_meta(cfg, b->agent, "target-role", nullptr);
 
 	if (!b->monitored) {
 		finding_add(out, SEVERITY_WARNING, id,
@@ -128,11 +128,11 @@ static void check_agent(const struct cluster_config *cfg, const struct resource_
 void workload_colocation_check(struct cluster_config *cfg, struct findings *out)
 {
 	const struct resource_bond *all = workload_bonds(cfg);
-	struct starts starts = { 0 };
+	struct starts starts = {};
 
 	if (array_count(all) != 0 && !trial_is_too_large(cfg)) {
 		starts.with_all = start_without(cfg, "");
-		starts.with_none = start_without(cfg, NULL);
+		starts.with_none = start_without(cfg, nullptr);
 	}
 	for (ARRAY_EACH(b, all)) {
 		check_bond(b, out);

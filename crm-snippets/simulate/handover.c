@@ -12,7 +12,7 @@
 /* Does this element keep services from moving only for now? */
 static bool is_temporary(const xmlNode *x)
 {
-	const char *name = cibxml_is(x, "nvpair") ? cibxml_attribute(x, "name") : NULL;
+	const char *name = cibxml_is(x, "nvpair") ? cibxml_attribute(x, "name") : nullptr;
 
 	return text_is_one_of(name, "standby", "maintenance", "maintenance-mode", "is-managed") ||
 	       text_starts_with(name, "#health") || text_starts_with(name, "fail-count-") ||
@@ -28,12 +28,12 @@ static void stop_balancing(xmlNode *configuration)
 		if (cibxml_has(pair, "name", "resource-stickiness") &&
 		    cibxml_has(pair, "value", "0"))
 			cibxml_set(pair, "value", "1");
-	if (defaults == NULL)
-		defaults = dom_add(configuration, "rsc_defaults", NULL);
+	if (defaults == nullptr)
+		defaults = dom_add(configuration, "rsc_defaults", nullptr);
 	set = dom_add(defaults, "meta_attributes", "id", "qarb-simulation-least", "score",
-		      "-INFINITY", NULL);
+		      "-INFINITY", nullptr);
 	dom_add(set, "nvpair", "id", "qarb-simulation-least-pair", "name", "resource-stickiness",
-		"value", "1", NULL);
+		"value", "1", nullptr);
 }
 
 /* in: cib, which this frees. returns: the step, to be freed with trial_step_free(). */
@@ -49,13 +49,13 @@ static struct trial_step settled(const struct cluster_config *cfg, xmlNode *cib)
  * afterwards. returns: the cluster with all nodes in service. */
 static const struct trial_step *in_service(struct cluster_config *cfg)
 {
-	xmlNode *cib, **temporary = NULL;
+	xmlNode *cib, **temporary = nullptr;
 	struct trial_step *s = cfg->in_service;
 
-	if (s != NULL)
+	if (s != nullptr)
 		return s;
 	cib = simulate_copy(cfg, !simulate_has_state(cfg));
-	for (xmlNode *x = cib; x != NULL; x = cibxml_walk(cib, x))
+	for (xmlNode *x = cib; x != nullptr; x = cibxml_walk(cib, x))
 		if (is_temporary(cibxml_resolve(cfg->by_id, x)))
 			*ARRAY_APPEND(temporary) = x;
 	dom_remove_all(temporary);
@@ -64,7 +64,7 @@ static const struct trial_step *in_service(struct cluster_config *cfg)
 	s = cfg->in_service = memory_keep(sizeof(*s));
 	*s = settled(cfg, cib);
 	for (ARRAY_EACH(n, cfg->node)) {
-		if (n->xml == NULL || trial_is_online(s, n->name))
+		if (n->xml == nullptr || trial_is_online(s, n->name))
 			continue;
 		cib = scratch_read(s->cib);
 		trial_step_free(s);
@@ -87,14 +87,14 @@ static bool serves(const struct cluster_config *cfg, const struct trial_step *s,
 	return false;
 }
 
-/* returns: the first cluster node on which the service serves, or NULL. */
+/* returns: the first cluster node on which the service serves, or nullptr. */
 static const struct cluster_node *home_of(const struct cluster_config *cfg,
 					  const struct trial_step *s, const char *service)
 {
 	for (ARRAY_EACH(n, cfg->node))
 		if (serves(cfg, s, service, n))
 			return n;
-	return NULL;
+	return nullptr;
 }
 
 /* ---- takeovers ---- */
@@ -117,7 +117,7 @@ static bool is_published(const char *name)
 static void swap_attributes(xmlNode *from, xmlNode *to)
 {
 	xmlNode *const states[] = { from, to };
-	xmlNode **pairs[] = { NULL, NULL };
+	xmlNode **pairs[] = { nullptr, nullptr };
 
 	for (size_t i = 0; i < 2; i++)
 		for (DOM_EACH(pair, states[i], "nvpair"))
@@ -156,9 +156,9 @@ static void move_attribute(xmlNode *cib, const struct takeover *t)
 	xmlNode *set = dom_find(simulate_state(cib, t->to), "instance_attributes");
 	xmlNode *old = dom_find_with(simulate_state(cib, t->to), "name", t->attribute);
 
-	if (pair == NULL || set == NULL)
+	if (pair == nullptr || set == nullptr)
 		return;
-	if (old != NULL)
+	if (old != nullptr)
 		cibxml_remove(old);
 	xmlUnlinkNode(pair);
 	xmlAddChild(set, pair);
@@ -178,20 +178,20 @@ static struct trial_step take_over(const struct cluster_config *cfg, const struc
 				   const struct takeover *t)
 {
 	xmlNode *cib = scratch_read(start->cib);
-	bool moves = t->from != NULL && t->from != t->to;
+	bool moves = t->from != nullptr && t->from != t->to;
 
-	if (moves && t->attribute != NULL)
+	if (moves && t->attribute != nullptr)
 		move_attribute(cib, t);
 	else if (moves && cluster_is_promotable(cfg, cluster_resource(cfg, t->service)))
 		swap_reports(cfg, cib, t);
-	if (t->attribute == NULL)
+	if (t->attribute == nullptr)
 		force_service(cfg, cib, t);
 	return settled(cfg, cib);
 }
 
 static const char *takeover_text(const struct takeover *t)
 {
-	if (t->attribute != NULL)
+	if (t->attribute != nullptr)
 		return text_make("the attribute %s favours %s over %s", t->attribute, t->to->name,
 				 t->from->name);
 	return text_make("%s takes over %s from %s", t->to->name, t->service, t->from->name);
@@ -202,7 +202,7 @@ struct moment {
 	struct trial_step was, is;
 };
 
-/* returns: a text if a service arrives on the new node only without the change, or else NULL. */
+/* returns: a text if a service arrives on the new node only without the change, or else nullptr. */
 static const char *lost_follower(const struct handover_change *c, const struct moment *before,
 				 const struct moment *after, const struct takeover *t)
 {
@@ -214,7 +214,7 @@ static const char *lost_follower(const struct handover_change *c, const struct m
 			return text_make("when %s, %s would no longer follow", takeover_text(t),
 					 id);
 	}
-	return NULL;
+	return nullptr;
 }
 
 /* A preference can help a follower in one direction, and hold it in the other. So try both.
@@ -230,7 +230,7 @@ static const char *compare_both_ways(const struct handover_change *c, const stru
 	struct moment away = { *was, take_over(c->is, &start.is, t) };
 	const char *harm = lost_follower(c, &start, &away, t);
 
-	if (harm == NULL) {
+	if (harm == nullptr) {
 		struct moment back = { take_over(c->was, &away.was, &reverse),
 				       take_over(c->is, &away.is, &reverse) };
 
@@ -259,10 +259,10 @@ static const char *compare_takeovers(const struct handover_change *c, struct tak
 	t.from = home_of(c->was, start, t.service);
 	for (ARRAY_EACH(n, c->was->node)) {
 		struct trial_step was;
-		const char *harm = NULL;
+		const char *harm = nullptr;
 		bool taken, matters;
 
-		if (t.from == NULL || n->xml == NULL || serves(c->was, start, t.service, n))
+		if (t.from == nullptr || n->xml == nullptr || serves(c->was, start, t.service, n))
 			continue;
 		if (c->until_ms != 0 && trial_cpu_ms() > c->until_ms)
 			return "not every takeover was simulated";
@@ -273,10 +273,10 @@ static const char *compare_takeovers(const struct handover_change *c, struct tak
 		if (taken && matters)
 			harm = compare_both_ways(c, &t, &was);
 		trial_step_free(&was);
-		if (harm != NULL || (taken && !matters))
+		if (harm != nullptr || (taken && !matters))
 			return harm;
 	}
-	return NULL;
+	return nullptr;
 }
 
 /* Add what else a service may follow: another one by a finite score, or an agent's attribute. */
@@ -296,8 +296,8 @@ static void add_leaders(struct cluster_config *cfg, xmlNode *service, struct tak
 
 		if (!is_published(name) || dom_find_with(status, "name", name) != pair)
 			continue;
-		if (dom_find_with(cfg->constraints, "attribute", name) != NULL ||
-		    dom_find_with(cfg->constraints, "score-attribute", name) != NULL)
+		if (dom_find_with(cfg->constraints, "attribute", name) != nullptr ||
+		    dom_find_with(cfg->constraints, "score-attribute", name) != nullptr)
 			*ARRAY_APPEND(*all) = (struct takeover){ .service = cibxml_id(service),
 								 .attribute = name };
 	}
@@ -305,15 +305,15 @@ static void add_leaders(struct cluster_config *cfg, xmlNode *service, struct tak
 
 const char *handover_find_harm(const struct handover_change *c)
 {
-	struct takeover *all = NULL;
-	const char *harm = NULL;
+	struct takeover *all = nullptr;
+	const char *harm = nullptr;
 
 	for (ARRAY_EACH(x, c->was->service))
 		if (cluster_is_promotable(c->was, *x))
 			*ARRAY_APPEND(all) = (struct takeover){ .service = cibxml_id(*x) };
 	for (ARRAY_EACH(x, c->changed))
 		add_leaders(c->was, *x, &all);
-	for (size_t i = 0; all != NULL && i < array_count(all) && harm == NULL; i++) {
+	for (size_t i = 0; all != nullptr && i < array_count(all) && harm == nullptr; i++) {
 		trial_progress("simulating takeovers", i, array_count(all));
 		harm = compare_takeovers(c, all[i]);
 	}

@@ -15,7 +15,7 @@ static bool strip_promoted_role(xmlNode *constraint)
 {
 	bool promoted = false;
 
-	for (xmlNode *x = constraint; x != NULL; x = cibxml_walk(constraint, x)) {
+	for (xmlNode *x = constraint; x != nullptr; x = cibxml_walk(constraint, x)) {
 		promoted = promoted || cluster_is_promoted(cibxml_attribute(x, "role"));
 		xmlUnsetProp(x, dom_text("role"));
 	}
@@ -25,7 +25,7 @@ static bool strip_promoted_role(xmlNode *constraint)
 /* Is this nvpair about a temporary state, utilization or a promotion score? */
 static bool is_transient(const xmlNode *pair)
 {
-	const char *name = cibxml_is(pair, "nvpair") ? cibxml_attribute(pair, "name") : NULL;
+	const char *name = cibxml_is(pair, "nvpair") ? cibxml_attribute(pair, "name") : nullptr;
 
 	return text_is_one_of(name, "standby", "maintenance", "placement-strategy", "container") ||
 	       text_starts_with(name, "#health") || text_starts_with(name, "master-");
@@ -35,13 +35,13 @@ static bool is_transient(const xmlNode *pair)
  * left by a move or by DRBD are checked by separate rules. */
 static void keep_only_locations(xmlNode *cib, bool promoted)
 {
-	xmlNode **unwanted = NULL;
+	xmlNode **unwanted = nullptr;
 
-	for (xmlNode *x = cib; x != NULL; x = cibxml_walk(cib, x))
+	for (xmlNode *x = cib; x != nullptr; x = cibxml_walk(cib, x))
 		if (is_transient(x) ||
 		    (cibxml_is(x->parent, "constraints") &&
 		     (!cibxml_is(x, "rsc_location") ||
-		      dom_find_with(x, "attribute", "#is_dc") != NULL || move_leftover_is(x) ||
+		      dom_find_with(x, "attribute", "#is_dc") != nullptr || move_leftover_is(x) ||
 		      drbd_fence_is(x) || (promoted && !strip_promoted_role(x)))))
 			*ARRAY_APPEND(unwanted) = x;
 	dom_remove_all(unwanted);
@@ -59,7 +59,7 @@ static void add_score(struct score_table *t, const xmlNode *x)
 	for (ARRAY_EACH(known, list)) {
 		if (!cluster_same_name(known->node, node))
 			continue;
-		if (strchr(shown, ':') != NULL && value > known->value)
+		if (strchr(shown, ':') != nullptr && value > known->value)
 			known->value = value;
 		return;
 	}
@@ -75,12 +75,12 @@ static bool add_sample(xmlNode *cib)
 	xmlNode *resources = dom_find(cib, "resources");
 	xmlNode *constraints = dom_find(cib, "constraints");
 
-	if (node == NULL || resources == NULL || constraints == NULL)
+	if (node == nullptr || resources == nullptr || constraints == nullptr)
 		return false;
 	dom_add(resources, "primitive", "id", scores_sample_id, "class", "ocf", "provider",
-		"pacemaker", "type", "Dummy", NULL);
+		"pacemaker", "type", "Dummy", nullptr);
 	dom_add(constraints, "rsc_location", "id", "qarb-simulation-sample-location", "rsc",
-		scores_sample_id, "node", node, "score", "-INFINITY", NULL);
+		scores_sample_id, "node", node, "score", "-INFINITY", nullptr);
 	return true;
 }
 
@@ -94,7 +94,7 @@ static void compute_table(const struct cluster_config *cfg, bool promoted, struc
 	t->cib = scratch_save(cib);
 	cibxml_free(cib);
 	trial_progress("computing where resources may run", promoted, 2);
-	shown = simulate(t->cib, NULL);
+	shown = simulate(t->cib, nullptr);
 	trial_progress("", 0, 0);
 	t->list = g_hash_table_new(g_str_hash, g_str_equal);
 	for (DOM_EACH(x, shown, "node_weight")) {
@@ -102,7 +102,8 @@ static void compute_table(const struct cluster_config *cfg, bool promoted, struc
 
 		/* The scores shown for groups and clones cover only some of the constraints. The
 		 * function for primitives has another name before Pacemaker 2.1.5. */
-		if (by != NULL && strstr(by, "group_") == NULL && strstr(by, "clone_") == NULL)
+		if (by != nullptr && strstr(by, "group_") == nullptr &&
+		    strstr(by, "clone_") == nullptr)
 			add_score(t, x);
 	}
 	cibxml_free(shown);
@@ -113,7 +114,7 @@ static void compute_table(const struct cluster_config *cfg, bool promoted, struc
 
 static const struct score_table *table_of(struct cluster_config *cfg, bool promoted)
 {
-	if (cfg->scores == NULL) {
+	if (cfg->scores == nullptr) {
 		cfg->scores = memory_keep(2 * sizeof(*cfg->scores));
 		compute_table(cfg, false, &cfg->scores[0]);
 		if (cfg->has_promotable)
@@ -128,7 +129,7 @@ struct score *scores_of(struct cluster_config *cfg, xmlNode *rsc, bool promoted)
 	/* The first member of a group has the scores of the whole group. */
 	const char *id = cibxml_id(cibxml_is(rsc, "bundle") ? rsc : dom_find(rsc, "primitive"));
 
-	return table != NULL && id != NULL ? g_hash_table_lookup(table, id) : NULL;
+	return table != nullptr && id != nullptr ? g_hash_table_lookup(table, id) : nullptr;
 }
 
 int scores_on(const struct score *list, const char *node)
@@ -147,7 +148,8 @@ static void add_plain(const struct cluster_config *cfg, const char *rsc, bool ba
 
 		if (!cibxml_has(l, "rsc", rsc) || move_leftover_is(l) || drbd_fence_is(l))
 			continue;
-		if (!bans || cibvalue_score(cibxml_attribute(rule != NULL ? rule : l, "score")) < 0)
+		if (!bans ||
+		    cibvalue_score(cibxml_attribute(rule != nullptr ? rule : l, "score")) < 0)
 			finding_add_id(out, cibxml_id(l));
 	}
 }
@@ -160,7 +162,7 @@ static void add_ids(const struct cluster_config *cfg, const char *cib, const cha
 	const xmlNode *list = dom_find(shown, "constraints");
 
 	/* crm_resource lists the constraints in reverse order. */
-	for (const xmlNode *l = list != NULL ? list->last : NULL; l != NULL; l = l->prev) {
+	for (const xmlNode *l = list != nullptr ? list->last : nullptr; l != nullptr; l = l->prev) {
 		const xmlNode *by;
 
 		if (!cibxml_is(l, "rsc_location") ||
@@ -168,9 +170,9 @@ static void add_ids(const struct cluster_config *cfg, const char *cib, const cha
 			continue;
 		/* For a constraint with a rule, crm_resource shows the rule's id. */
 		by = cibxml_find(cfg->by_id, cibxml_id(l));
-		while (by != NULL && !cibxml_is(by, "rsc_location"))
+		while (by != nullptr && !cibxml_is(by, "rsc_location"))
 			by = by->parent;
-		finding_add_id(out, cibxml_id(by != NULL ? by : l));
+		finding_add_id(out, cibxml_id(by != nullptr ? by : l));
 	}
 	cibxml_free(shown);
 }
@@ -181,7 +183,7 @@ void scores_add_ids(struct cluster_config *cfg, xmlNode *rsc, bool bans, struct 
 
 	/* crm_resource is slow. It is not needed if every location names a resource directly. */
 	for (CIBXML_EACH(l, cfg->constraints, "rsc_location"))
-		plain = plain && cluster_resource(cfg, cibxml_attribute(l, "rsc")) != NULL;
+		plain = plain && cluster_resource(cfg, cibxml_attribute(l, "rsc")) != nullptr;
 	if (plain) {
 		add_plain(cfg, cibxml_id(rsc), bans, out);
 		return;

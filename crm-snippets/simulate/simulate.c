@@ -12,7 +12,7 @@ static const char simulate_promotion_score[] = "10";
 
 xmlNode *simulate(const char *cib, const char *graph)
 {
-	const char *wanted = graph != NULL ? "--save-graph" : "--show-scores";
+	const char *wanted = graph != nullptr ? "--save-graph" : "--show-scores";
 	/* Otherwise crm_simulate writes its working copy beside Pacemaker's own CIB. */
 	const char *copy = scratch_name();
 	const struct cibprograms_call command = {
@@ -25,10 +25,10 @@ xmlNode *simulate(const char *cib, const char *graph)
 	scratch_free(copy);
 	if (rc == CRM_EX_CONFIG)
 		crm_end(COMMAND_FAILED, "the CIB does not conform to its schema, see crm_verify");
-	if (rc == CRM_EX_OK && shown == NULL)
+	if (rc == CRM_EX_OK && shown == nullptr)
 		crm_end(COMMAND_FAILED,
 			"crm_simulate gave no XML: qarb-crm needs Pacemaker 2.1 or later");
-	if (dom_find(shown, "cluster_status") == NULL)
+	if (dom_find(shown, "cluster_status") == nullptr)
 		runner_fail(cibprograms_name(command.program), rc);
 	return shown;
 }
@@ -39,7 +39,7 @@ static void add_state(const struct cluster_config *cfg, const struct cluster_nod
 		      xmlNode *status)
 {
 	xmlNode *state = dom_add(status, "node_state", "id", cibxml_id(n->xml), "uname", n->name,
-				 NULL);
+				 nullptr);
 
 	cibsimulate_set_state(state, true);
 	for (DOM_EACH(x, cfg->resources, "primitive")) {
@@ -47,8 +47,9 @@ static void add_state(const struct cluster_config *cfg, const struct cluster_nod
 
 		if (!cluster_is_promotable(cfg, x))
 			continue;
-		kept = cluster_parameter(cfg, n->xml, text_make("master-%s", cibxml_id(x)), NULL);
-		cibscore_set(state, x, kept != NULL ? kept : simulate_promotion_score);
+		kept = cluster_parameter(cfg, n->xml, text_make("master-%s", cibxml_id(x)),
+					 nullptr);
+		cibscore_set(state, x, kept != nullptr ? kept : simulate_promotion_score);
 	}
 }
 
@@ -57,12 +58,12 @@ static void reset_status(const struct cluster_config *cfg, xmlNode *cib)
 {
 	xmlNode *status = cibxml_child(cib, "status");
 
-	if (status != NULL)
+	if (status != nullptr)
 		cibxml_remove(status);
-	status = dom_add(cib, "status", NULL);
+	status = dom_add(cib, "status", nullptr);
 	cibxml_set(cib, "have-quorum", "1");
 	for (ARRAY_EACH(n, cfg->node))
-		if (n->xml != NULL)
+		if (n->xml != nullptr)
 			add_state(cfg, n, status);
 }
 
@@ -70,7 +71,7 @@ xmlNode *simulate_state(xmlNode *cib, const struct cluster_node *n)
 {
 	xmlNode *x = dom_find(cib, "node_state");
 
-	while (x != NULL && !cibxml_has(x, "id", cibxml_id(n->xml)) &&
+	while (x != nullptr && !cibxml_has(x, "id", cibxml_id(n->xml)) &&
 	       !cibxml_has(x, "uname", n->name))
 		x = x->next;
 	return x;
@@ -86,17 +87,17 @@ xmlNode *simulate_copy(const struct cluster_config *cfg, bool fresh)
 	cibxml_set(cib, "crm_feature_set", "3.1.0");
 	/* Skip the probes: the status already shows what runs. */
 	x = dom_find(cib, "crm_config");
-	if (x != NULL) {
-		x = dom_add(x, "cluster_property_set", "id", "qarb-simulation", NULL);
+	if (x != nullptr) {
+		x = dom_add(x, "cluster_property_set", "id", "qarb-simulation", nullptr);
 		dom_add(x, "nvpair", "id", "qarb-simulation-probes", "name",
-			"enable-startup-probes", "value", "false", NULL);
+			"enable-startup-probes", "value", "false", nullptr);
 	}
 	if (fresh)
 		reset_status(cfg, cib);
 	/* A node that is about to join may lack its id or name; crm_simulate needs both. */
-	for (size_t i = 0; i < array_count(cfg->node) && cfg->node[i].xml != NULL; i++) {
+	for (size_t i = 0; i < array_count(cfg->node) && cfg->node[i].xml != nullptr; i++) {
 		x = simulate_state(cib, &cfg->node[i]);
-		if (x == NULL)
+		if (x == nullptr)
 			continue;
 		cibxml_set(x, "id", cibxml_id(cfg->node[i].xml));
 		cibxml_set(x, "uname", cfg->node[i].name);
@@ -107,7 +108,7 @@ xmlNode *simulate_copy(const struct cluster_config *cfg, bool fresh)
 bool simulate_has_state(const struct cluster_config *cfg)
 {
 	for (CIBXML_EACH(x, dom_find(cfg->cib, "status"), "node_state"))
-		if (x->children != NULL)
+		if (x->children != nullptr)
 			return true;
 	return false;
 }
@@ -117,8 +118,9 @@ void simulate_set_meta(xmlNode *to, const char *name, const char *value)
 	static unsigned int count;
 	const char *id = text_make("qarb-simulation-%u", count++);
 
-	to = dom_add(to, "meta_attributes", "id", id, "score", "INFINITY", NULL);
-	dom_add(to, "nvpair", "id", text_make("%s-pair", id), "name", name, "value", value, NULL);
+	to = dom_add(to, "meta_attributes", "id", id, "score", "INFINITY", nullptr);
+	dom_add(to, "nvpair", "id", text_make("%s-pair", id), "name", name, "value", value,
+		nullptr);
 }
 
 void simulate_set_location(const struct cluster_config *cfg, xmlNode *cib, const char *rsc,
@@ -129,8 +131,9 @@ void simulate_set_location(const struct cluster_config *cfg, xmlNode *cib, const
 	xmlNode *constraints = dom_find(cib, "constraints");
 	xmlNode *x = dom_find_with(constraints, "id", id);
 
-	if (x == NULL)
-		x = dom_add(constraints, "rsc_location", "id", id, "rsc", rsc, "node", node, NULL);
+	if (x == nullptr)
+		x = dom_add(constraints, "rsc_location", "id", id, "rsc", rsc, "node", node,
+			    nullptr);
 	cibxml_set(x, "score", cluster_score_text(score));
 	if (cluster_is_promotable(cfg, cluster_resource(cfg, rsc)))
 		cibxml_set(x, "role", schema_has_promoted(cib) ? "Promoted" : "Master");
@@ -157,21 +160,21 @@ static bool is_pending_on(const struct cluster_config *cfg, const xmlNode *shown
 
 /* crm_mon shows a pending monitor as an attribute, and other pending operations as a role such as
  * "Starting". A first monitor that has failed stays pending on its node after the resource has
- * left, and the attribute names no node. returns: NULL if nothing is pending on this node. */
+ * left, and the attribute names no node. returns: nullptr if nothing is pending on this node. */
 static const char *pending_of(const struct cluster_config *cfg, const xmlNode *shown,
 			      const char *node)
 {
 	const char *role = cibxml_attribute(shown, "role");
 	const char *monitor = cibxml_attribute(shown, "pending");
 
-	if (role != NULL && strstr(role, "ing") != NULL)
+	if (role != nullptr && strstr(role, "ing") != nullptr)
 		return role;
-	return monitor != NULL && is_pending_on(cfg, shown, node) ? monitor : NULL;
+	return monitor != nullptr && is_pending_on(cfg, shown, node) ? monitor : nullptr;
 }
 
 struct place *simulate_places(const struct cluster_config *cfg, xmlNode *root)
 {
-	struct place *all = NULL;
+	struct place *all = nullptr;
 
 	for (DOM_EACH(x, root, "node")) {
 		const xmlNode *shown = x->parent;
@@ -181,7 +184,7 @@ struct place *simulate_places(const struct cluster_config *cfg, xmlNode *root)
 		if (!cibxml_is(shown, "resource") || !cibxml_has(shown, "active", "true"))
 			continue;
 		primitive = simulate_resource(cfg, cibxml_id(shown));
-		if (primitive == NULL)
+		if (primitive == nullptr)
 			continue;
 		top = cluster_outermost(primitive);
 		*ARRAY_APPEND(all) = (struct place){
@@ -211,8 +214,8 @@ xmlNode *simulate_constraints(const char *cib, const char *rsc)
 static bool has_plain_colocations(const struct cluster_config *cfg)
 {
 	for (CIBXML_EACH(x, cfg->constraints, "rsc_colocation"))
-		if (cluster_resource(cfg, cibxml_attribute(x, "rsc")) == NULL ||
-		    cluster_resource(cfg, cibxml_attribute(x, "with-rsc")) == NULL)
+		if (cluster_resource(cfg, cibxml_attribute(x, "rsc")) == nullptr ||
+		    cluster_resource(cfg, cibxml_attribute(x, "with-rsc")) == nullptr)
 			return false;
 	return true;
 }
@@ -222,11 +225,11 @@ struct colocation *simulate_colocations(const struct cluster_config *cfg, const 
 {
 	static const char *const ends[][2] = { { "rsc", "rsc-role" },
 					       { "with-rsc", "with-rsc-role" } };
-	struct colocation *all = NULL;
+	struct colocation *all = nullptr;
 	/* One call of crm_resource for each service would take long in a large cluster. */
-	xmlNode *shown = has_plain_colocations(cfg) ? NULL
+	xmlNode *shown = has_plain_colocations(cfg) ? nullptr
 						    : simulate_constraints(cib, cibxml_id(rsc));
-	xmlNode *root = shown != NULL ? shown : cfg->constraints, *top = cluster_outermost(rsc);
+	xmlNode *root = shown != nullptr ? shown : cfg->constraints, *top = cluster_outermost(rsc);
 
 	for (DOM_EACH(x, root, "rsc_colocation")) {
 		for (size_t i = 0; i < 2; i++) {
@@ -234,7 +237,7 @@ struct colocation *simulate_colocations(const struct cluster_config *cfg, const 
 			xmlNode *own = cluster_resource(cfg, cibxml_attribute(x, ends[1 - i][0]));
 			const char *role = cibxml_attribute(x, ends[i][1]);
 
-			if (with == NULL || cluster_outermost(with) == top ||
+			if (with == nullptr || cluster_outermost(with) == top ||
 			    cluster_outermost(own) != top)
 				continue;
 			*ARRAY_APPEND(all) = (struct colocation){

@@ -7,7 +7,7 @@
 #include "crm-snippets/crm.h"
 
 /* Let the scheduler plan one transition. Exits on failure.
- * in: cib, a file; graph, a file for the transition, or NULL to show the scores instead.
+ * in: cib, a file; graph, a file for the transition, or nullptr to show the scores instead.
  * returns: the output of crm_simulate, which the caller frees. */
 xmlNode *simulate(const char *cib, const char *graph);
 
@@ -15,7 +15,7 @@ xmlNode *simulate(const char *cib, const char *graph);
  * instances of promotable clones eligible for promotion. returns: the copy, which the caller
  * frees. */
 xmlNode *simulate_copy(const struct cluster_config *cfg, bool fresh);
-/* The <node_state> of a node, or NULL. */
+/* The <node_state> of a node, or nullptr. */
 xmlNode *simulate_state(xmlNode *cib, const struct cluster_node *n);
 /* Has anything run yet, according to the CIB? */
 bool simulate_has_state(const struct cluster_config *cfg);
@@ -26,7 +26,7 @@ void simulate_set_meta(xmlNode *to, const char *name, const char *value);
 void simulate_set_location(const struct cluster_config *cfg, xmlNode *cib, const char *rsc,
 			   const char *node, int score);
 
-/* returns: the resource for an id that crm_simulate shows, such as "web:1", or NULL. */
+/* returns: the resource for an id that crm_simulate shows, such as "web:1", or nullptr. */
 xmlNode *simulate_resource(const struct cluster_config *cfg, const char *shown);
 
 /* A primitive, or an instance of it, on one node. */
@@ -34,22 +34,22 @@ struct place {
 	const xmlNode *primitive;
 	const char *service; /* id of the top-level resource; "" if that is not a service */
 	const char *node;
-	const char *pending; /* the pending operation, or NULL */
+	const char *pending; /* the pending operation, or nullptr */
 	bool promoted;
 	bool failed;
 };
 
-/* List the active resources in the output of crm_simulate or crm_mon. root may be NULL. */
+/* List the active resources in the output of crm_simulate or crm_mon. root may be nullptr. */
 struct place *simulate_places(const struct cluster_config *cfg, xmlNode *root);
 
 /* Run "crm_resource --constraints", which resolves sets, tags and templates. in: cib, a file.
- * returns: its output, which the caller frees; NULL on failure. */
+ * returns: its output, which the caller frees; nullptr on failure. */
 xmlNode *simulate_constraints(const char *cib, const char *rsc);
 
 /* A colocation of one resource with another. */
 struct colocation {
 	xmlNode *with;
-	const char *role; /* the role of `with`, or NULL for any */
+	const char *role; /* the role of `with`, or nullptr for any */
 	const char *id;	  /* the constraint's id */
 	bool promoted;	  /* it applies to the first resource's promoted role */
 	bool leads;	  /* the first resource is placed by `with`, and not the reverse */
@@ -63,10 +63,10 @@ struct colocation *simulate_colocations(const struct cluster_config *cfg, const 
 
 struct operation {
 	const char *task;     /* such as "start"; for a fencing, its action */
-	const char *resource; /* NULL for a fencing */
+	const char *resource; /* nullptr for a fencing */
 	const char *node;
-	xmlNode *
-		primitive; /* NULL if the CIB lacks it, like the containers that a bundle creates */
+	xmlNode *primitive; /* nullptr if the CIB lacks it, like the containers that a bundle
+			       creates */
 	const xmlNode *xml; /* valid as long as the graph */
 	uint64_t timeout_s; /* 0 for a fencing */
 };
@@ -127,7 +127,7 @@ struct trial {
 	bool unstable; /* services may keep moving after a step */
 };
 
-/* returns: the complete trial; NULL if the cluster is too large. */
+/* returns: the complete trial; nullptr if the cluster is too large. */
 const struct trial *trial_of(struct cluster_config *cfg);
 bool trial_is_too_large(const struct cluster_config *cfg);
 /* The CPU time that Pacemaker's tools have used. Unlike wall time, it hardly depends on load. */
@@ -146,14 +146,14 @@ void trial_step_free(struct trial_step *s);
 /* Other transient attributes record the failures of a node, or what it was ordered to do. */
 bool trial_is_set_by_agent(const char *name);
 bool trial_is_online(const struct trial_step *s, const char *node);
-/* in: node, or NULL for any node. */
+/* in: node, or nullptr for any node. */
 bool trial_runs(const struct trial_step *s, const char *service, const char *node);
 bool trial_interrupts(const struct trial_step *s, const char *service);
 /* Does `one` run on a node of `other`? If `other` is promoted somewhere, only that node counts. */
 bool trial_is_with(const struct trial_step *s, const char *one, const char *other);
 /* Compare the trials before (was) and after (is) a change to one service. The change is harmful if
  * the service moves when a node returns, or if any step gets worse. The cluster must not be too
- * large. returns: a description of the first harmful effect, or NULL. */
+ * large. returns: a description of the first harmful effect, or nullptr. */
 const char *trial_find_harm(struct cluster_config *was, struct cluster_config *is,
 			    const char *service);
 
@@ -167,7 +167,7 @@ struct handover_change {
 };
 
 /* Whatever follows a promoted role, a service or an attribute must still do so after the change.
- * returns: a description of the first service that does not, or NULL. */
+ * returns: a description of the first service that does not, or nullptr. */
 const char *handover_find_harm(const struct handover_change *c);
 /* Does the stickiness of these suspects keep pcs and crm from moving a service? */
 bool handover_is_blocked(struct cluster_config *cfg, const char *service, xmlNode *const *suspects);
@@ -184,7 +184,7 @@ enum bond_kind {
 
 struct resource_bond {
 	xmlNode *agent;
-	xmlNode *service; /* NULL for BOND_NONE */
+	xmlNode *service; /* nullptr for BOND_NONE */
 	enum bond_kind kind;
 	bool monitored;		   /* without a monitor its weight expires */
 	struct colocation *beyond; /* the service's colocations; only for BOND_FIRM, not clones */

@@ -7,15 +7,15 @@ static uint64_t timeout_s(const xmlNode *action)
 {
 	const char *ms = cibxml_attribute(cibxml_child(action, "attributes"), "CRM_meta_timeout");
 
-	return ms != NULL ? (strtoull(ms, NULL, 10) + 999) / 1000 : 0;
+	return ms != nullptr ? (strtoull(ms, nullptr, 10) + 999) / 1000 : 0;
 }
 
 struct operation *transition_read(const struct cluster_config *cfg, const xmlNode *graph)
 {
 	const xmlNode **actions = cibgraph_actions(graph);
-	struct operation *all = NULL;
+	struct operation *all = nullptr;
 
-	for (size_t i = 0; actions[i] != NULL; i++) {
+	for (size_t i = 0; actions[i] != nullptr; i++) {
 		const xmlNode *action = actions[i];
 		struct operation op = { .task = text_copy(cibgraph_task(action)),
 					.node = text_copy(cibxml_attribute(action, "on_node")),
@@ -39,7 +39,7 @@ bool transition_interrupts(const struct operation *op)
 
 const char *transition_text(const struct operation *op)
 {
-	if (op->resource == NULL)
+	if (op->resource == nullptr)
 		return text_make("fence %s (%s)", op->node, op->task);
 	return text_make("%s %s on %s", op->task, op->resource, op->node);
 }

@@ -15,7 +15,7 @@ static xmlNode *plan_next(const struct cluster_config *cfg, const xmlNode *cib,
 			  struct trial_step *s)
 {
 	const char *path = scratch_name();
-	bool first = s->cib == NULL;
+	bool first = s->cib == nullptr;
 	xmlNode *graph;
 
 	if (!first)
@@ -37,7 +37,7 @@ static void play_operation(const struct cluster_config *cfg, xmlNode *cib,
 
 	cibgraph_record(cib, op->xml);
 	*ARRAY_APPEND(s->operation) = *op;
-	if (service != NULL && transition_interrupts(op) && cluster_has_service(cfg, service) &&
+	if (service != nullptr && transition_interrupts(op) && cluster_has_service(cfg, service) &&
 	    !dom_list_has(s->interrupted, service))
 		*ARRAY_APPEND(s->interrupted) = service;
 }
@@ -61,17 +61,18 @@ static bool settle(const struct cluster_config *cfg, xmlNode *cib, struct trial_
 	return false;
 }
 
-/* returns: the node_state of s->node, which is created if the node joins for the first time; NULL
- * if there is none, as for a remote node. */
+/* returns: the node_state of s->node, which is created if the node joins for the first time;
+ * nullptr if there is none, as for a remote node. */
 static xmlNode *state_of(const struct cluster_config *cfg, xmlNode *cib, const struct trial_step *s)
 {
-	const struct cluster_node *n = s->node != NULL ? cluster_find_node(cfg, s->node) : NULL;
-	xmlNode *state = n != NULL && n->xml != NULL ? simulate_state(cib, n) : NULL;
+	const struct cluster_node *n = s->node != nullptr ? cluster_find_node(cfg, s->node)
+							  : nullptr;
+	xmlNode *state = n != nullptr && n->xml != nullptr ? simulate_state(cib, n) : nullptr;
 
-	if (state != NULL || n == NULL || s->event != TRIAL_RETURNS)
+	if (state != nullptr || n == nullptr || s->event != TRIAL_RETURNS)
 		return state;
 	return dom_add(dom_find(cib, "status"), "node_state", "id", cibxml_id(n->xml), "uname",
-		       n->name, NULL);
+		       n->name, nullptr);
 }
 
 /* Act as if the agents had reported that the instances on this node cannot be promoted. */
@@ -84,7 +85,7 @@ static void forbid_promotion(const struct cluster_config *cfg, xmlNode *state)
 
 bool trial_is_set_by_agent(const char *name)
 {
-	return name != NULL && !text_starts_with(name, "fail-count-") &&
+	return name != nullptr && !text_starts_with(name, "fail-count-") &&
 	       !text_starts_with(name, "last-failure-") && !text_starts_with(name, "#") &&
 	       !text_is_one_of(name, "shutdown", "terminate", "standby", "maintenance");
 }
@@ -93,23 +94,23 @@ bool trial_is_set_by_agent(const char *name)
  * the highest value of each attribute. returns: whether there is any. */
 static bool add_attributes_of_peers(xmlNode *state)
 {
-	xmlNode *own = dom_add(state, "transient_attributes", "id", cibxml_id(state), NULL);
-	xmlNode *set = dom_add(own, "instance_attributes", "id", "qarb-simulation-return", NULL);
+	xmlNode *own = dom_add(state, "transient_attributes", "id", cibxml_id(state), nullptr);
+	xmlNode *set = dom_add(own, "instance_attributes", "id", "qarb-simulation-return", nullptr);
 
 	for (DOM_EACH(pair, state->parent, "nvpair")) {
 		const char *name = cibxml_attribute(pair, "name");
 		const char *value = cibxml_attribute(pair, "value");
 		xmlNode *known;
 
-		if (!trial_is_set_by_agent(name) || value == NULL)
+		if (!trial_is_set_by_agent(name) || value == nullptr)
 			continue;
 		known = dom_find_with(set, "name", name);
-		if (known == NULL)
-			dom_add(set, "nvpair", "id", name, "name", name, "value", value, NULL);
+		if (known == nullptr)
+			dom_add(set, "nvpair", "id", name, "name", name, "value", value, nullptr);
 		else if (cibvalue_score(value) > cibvalue_score(cibxml_attribute(known, "value")))
 			cibxml_set(known, "value", value);
 	}
-	return set->children != NULL;
+	return set->children != nullptr;
 }
 
 bool trial_step(const struct cluster_config *cfg, xmlNode *cib, struct trial_step *s)
@@ -119,15 +120,15 @@ bool trial_step(const struct cluster_config *cfg, xmlNode *cib, struct trial_ste
 	bool settled;
 
 	cibservices_open(&c, cib);
-	if (state != NULL && s->event == TRIAL_LOST)
+	if (state != nullptr && s->event == TRIAL_LOST)
 		cibsimulate_lose_node(&c, cib, state);
-	else if (state != NULL && s->event == TRIAL_TAKEN_OVER)
+	else if (state != nullptr && s->event == TRIAL_TAKEN_OVER)
 		forbid_promotion(cfg, state);
-	else if (state != NULL)
+	else if (state != nullptr)
 		cibsimulate_set_state(state, s->event == TRIAL_RETURNS);
 	cibservices_close(&c);
 	settled = settle(cfg, cib, s);
-	if (state != NULL && s->event == TRIAL_RETURNS && add_attributes_of_peers(state))
+	if (state != nullptr && s->event == TRIAL_RETURNS && add_attributes_of_peers(state))
 		settled = settle(cfg, cib, s);
 	cibxml_free(cib);
 	return settled;
@@ -184,7 +185,7 @@ static bool has_remote_node(const struct cluster_config *cfg)
 	for (DOM_EACH(x, cfg->configuration, "primitive"))
 		if (cibxml_has(x, "type", "remote"))
 			return true;
-	return dom_find_with(cfg->configuration, "name", "remote-node") != NULL;
+	return dom_find_with(cfg->configuration, "name", "remote-node") != nullptr;
 }
 
 /* returns: a new trial with its first step. */
@@ -220,7 +221,7 @@ static bool simulate_next(const struct cluster_config *cfg, struct trial *t)
 	up = trial_is_online(&t->step[0], n->name);
 	if (up)
 		add_step(cfg, t, 0, TRIAL_LOST, n->name);
-	if (n->xml != NULL)
+	if (n->xml != nullptr)
 		add_step(cfg, t, up ? array_count(t->step) - 1 : 0, TRIAL_RETURNS, n->name);
 	if (has_promoted_role(&t->step[0], n->name))
 		add_step(cfg, t, 0, TRIAL_TAKEN_OVER, n->name);
@@ -230,8 +231,8 @@ static bool simulate_next(const struct cluster_config *cfg, struct trial *t)
 const struct trial *trial_of(struct cluster_config *cfg)
 {
 	if (trial_is_too_large(cfg))
-		return NULL;
-	if (cfg->trial == NULL)
+		return nullptr;
+	if (cfg->trial == nullptr)
 		cfg->trial = trial_begin(cfg);
 	while (simulate_next(cfg, cfg->trial))
 		;
@@ -257,7 +258,7 @@ bool trial_runs(const struct trial_step *s, const char *service, const char *nod
 {
 	for (ARRAY_EACH(p, s->at))
 		if (strcmp(p->service, service) == 0 &&
-		    (node == NULL || cluster_same_name(p->node, node)))
+		    (node == nullptr || cluster_same_name(p->node, node)))
 			return true;
 	return false;
 }
@@ -287,12 +288,12 @@ bool trial_is_with(const struct trial_step *s, const char *one, const char *othe
 
 static const struct trial_step *same_step(const struct trial *t, const struct trial_step *s)
 {
-	const struct trial_step *takeover = NULL;
+	const struct trial_step *takeover = nullptr;
 
 	for (ARRAY_EACH(x, t->step)) {
 		if (x->event != s->event)
 			continue;
-		if (s->node == NULL || cluster_same_name(x->node, s->node))
+		if (s->node == nullptr || cluster_same_name(x->node, s->node))
 			return x;
 		if (x->event == TRIAL_TAKEN_OVER)
 			takeover = x;
@@ -310,25 +311,26 @@ static bool is_bound(const struct colocation *all, const xmlNode *service, int s
 	return false;
 }
 
-/* How does the change make this step worse for the service `other`? returns: NULL if it does not.
+/* How does the change make this step worse for the service `other`? returns: nullptr if it does
+ * not.
  * in: near, apart: whether `other` is colocated or anti-colocated with the changed service. */
 static const char *harm_in_step(const struct trial_step *was, const struct trial_step *is,
 				const char *changed, const char *other, bool near, bool apart)
 {
-	if (trial_runs(was, other, NULL) && !trial_runs(is, other, NULL))
+	if (trial_runs(was, other, nullptr) && !trial_runs(is, other, nullptr))
 		return "would not run";
 	if (trial_interrupts(is, other) && !trial_interrupts(was, other) &&
 	    !(near && trial_is_with(is, other, changed)))
 		return "would be interrupted";
 	if (near && trial_is_with(was, changed, other) && !trial_is_with(is, changed, other))
 		return "would be separated from its colocated service";
-	if (apart && trial_runs(was, other, NULL) && !trial_is_with(was, changed, other) &&
+	if (apart && trial_runs(was, other, nullptr) && !trial_is_with(was, changed, other) &&
 	    trial_is_with(is, changed, other))
 		return "would share a node despite an anti-colocation";
-	return NULL;
+	return nullptr;
 }
 
-/* returns: a description of the first harmful effect of the change in this step, or NULL. */
+/* returns: a description of the first harmful effect of the change in this step, or nullptr. */
 static const char *first_harm(const struct cluster_config *cfg, const struct trial *before,
 			      const struct trial_step *is, const struct colocation *bound,
 			      const char *changed)
@@ -337,16 +339,16 @@ static const char *first_harm(const struct cluster_config *cfg, const struct tri
 
 	if (is->event == TRIAL_RETURNS && trial_interrupts(is, changed))
 		return text_make("%s, %s would still be interrupted", when_text(is), changed);
-	for (size_t i = 0; i < array_count(cfg->service) && was != NULL; i++) {
+	for (size_t i = 0; i < array_count(cfg->service) && was != nullptr; i++) {
 		const xmlNode *x = cfg->service[i];
 		const char *harm = harm_in_step(was, is, changed, cibxml_id(x),
 						is_bound(bound, x, 1), is_bound(bound, x, -1));
 
-		if (harm != NULL)
+		if (harm != nullptr)
 			return text_make("%s, %s %s because of this change", when_text(is),
 					 cibxml_id(x), harm);
 	}
-	return NULL;
+	return nullptr;
 }
 
 const char *trial_find_harm(struct cluster_config *was, struct cluster_config *is,
@@ -356,11 +358,11 @@ const char *trial_find_harm(struct cluster_config *was, struct cluster_config *i
 	struct trial *after = trial_begin(is);
 	struct colocation *bound = simulate_colocations(was, before->step[0].cib,
 							cluster_resource(was, service));
-	const char *text = NULL;
+	const char *text = nullptr;
 	size_t i = 0;
 
 	/* Simulate one event at a time, because most harmful changes fail early. */
-	while (text == NULL && (i < array_count(after->step) || simulate_next(is, after)))
+	while (text == nullptr && (i < array_count(after->step) || simulate_next(is, after)))
 		if (i < array_count(after->step))
 			text = first_harm(was, before, &after->step[i++], bound, service);
 	for (ARRAY_EACH(step, after->step))

@@ -10,7 +10,7 @@ static bool is_recurring_monitor(const xmlNode *op)
 {
 	const char *interval = cibxml_attribute(op, "interval");
 
-	return cibxml_has(op, "name", "monitor") && interval != NULL &&
+	return cibxml_has(op, "name", "monitor") && interval != nullptr &&
 	       cibvalue_ms(interval) != 0 && cibvalue_truth(cibxml_attribute(op, "enabled")) != 0 &&
 	       !cibvalue_is(cibxml_attribute(op, "role"), "Stopped");
 }
@@ -24,7 +24,7 @@ static bool is_monitored(const struct cluster_config *cfg, const xmlNode *rsc)
 		for (CIBXML_EACH(op, cibxml_resolve(cfg->by_id, operations), "op"))
 			if (is_recurring_monitor(op))
 				return true;
-	return template != NULL && is_monitored(cfg, template);
+	return template != nullptr && is_monitored(cfg, template);
 }
 
 /* An agent must follow the promoted role of a promotable service. With promoted-max above 1, assume
@@ -35,8 +35,8 @@ static bool is_followed(const struct cluster_config *cfg, const struct colocatio
 
 	if (!cluster_is_promotable(cfg, c->with) || cluster_is_promoted(c->role))
 		return true;
-	most = cluster_own_meta(cfg, cluster_outermost(c->with), "promoted-max", NULL);
-	return c->role == NULL && most != NULL && strtoul(most, NULL, 10) > 1;
+	most = cluster_own_meta(cfg, cluster_outermost(c->with), "promoted-max", nullptr);
+	return c->role == nullptr && most != nullptr && strtoul(most, nullptr, 10) > 1;
 }
 
 static struct resource_bond bond_of(const struct cluster_config *cfg, const char *cib,
@@ -66,7 +66,7 @@ static struct resource_bond bond_of(const struct cluster_config *cfg, const char
 
 const struct resource_bond *workload_bonds(struct cluster_config *cfg)
 {
-	const char *cib = NULL;
+	const char *cib = nullptr;
 
 	if (cfg->bonds_known)
 		return cfg->bonds;
@@ -76,7 +76,7 @@ const struct resource_bond *workload_bonds(struct cluster_config *cfg)
 
 		if (!cluster_is_workload(cfg, rsc))
 			continue;
-		if (cib == NULL)
+		if (cib == nullptr)
 			cib = scratch_save(cfg->cib);
 		b = ARRAY_APPEND(cfg->bonds);
 		*b = bond_of(cfg, cib, rsc);
@@ -118,7 +118,7 @@ enum workload_auto workload_auto_of(const struct cluster_config *cfg, xmlNode *s
 
 	cibservices_open(&c, cfg->cib);
 	scale = cibweight_scale_of(&c);
-	for (xmlNode *x = service; x != NULL; x = cibxml_walk(service, x))
+	for (xmlNode *x = service; x != nullptr; x = cibxml_walk(service, x))
 		weight = MAX(weight, cibweight_of_service(&scale, x));
 	cibservices_close(&c);
 	if (!cfg->qarb || weight < 0)

@@ -24,13 +24,13 @@ static const struct {
 	const char *json;
 	const char *pattern;
 } types[] = {
-	[FIELD_TYPE_BOOL] = { "bool", "boolean", NULL },
-	[FIELD_TYPE_U32] = { "u32", "integer", NULL },
-	[FIELD_TYPE_U64] = { "u64", "integer", NULL },
+	[FIELD_TYPE_BOOL] = { "bool", "boolean", nullptr },
+	[FIELD_TYPE_U32] = { "u32", "integer", nullptr },
+	[FIELD_TYPE_U64] = { "u64", "integer", nullptr },
 	[FIELD_TYPE_ID] = { "id", "string", "^0x[0-9a-f]{1,16}$" },
-	[FIELD_TYPE_TEXT] = { "text", "string", NULL },
+	[FIELD_TYPE_TEXT] = { "text", "string", nullptr },
 	[FIELD_TYPE_NAME] = { "name", "string", "^[a-z-]+$" },
-	[FIELD_TYPE_WORD] = { NULL, "string", NULL },
+	[FIELD_TYPE_WORD] = { nullptr, "string", nullptr },
 };
 
 /* The open objects and lists. */
@@ -55,7 +55,7 @@ static void json_words(struct emit *e, const char *key, const char *const *words
 {
 	emit_list(e, key);
 	for (size_t i = 0; i < count; i++)
-		emit_text(e, NULL, words[i]);
+		emit_text(e, nullptr, words[i]);
 	emit_close(e);
 }
 
@@ -71,7 +71,7 @@ static void json_value(struct emit *e, const char *key, struct field_value v, co
 		emit_number(e, "minimum", 0);
 	if (v.type == FIELD_TYPE_U32)
 		emit_number(e, "maximum", UINT32_MAX);
-	if (types[v.type].pattern != NULL)
+	if (types[v.type].pattern != nullptr)
 		emit_text(e, "pattern", types[v.type].pattern);
 	if (v.type == FIELD_TYPE_WORD)
 		json_words(e, "enum", v.words, v.word_count);
@@ -163,7 +163,7 @@ void field_begin(struct emit *e, enum command_form form, const char *command)
 {
 	const char *const commands[] = { command };
 
-	emit_begin(e, form, stdout, NULL);
+	emit_begin(e, form, stdout, nullptr);
 	require("api_version");
 	if (e->xml) {
 		(void)printf("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
@@ -175,7 +175,7 @@ void field_begin(struct emit *e, enum command_form form, const char *command)
 			     "    <attribute name=\"api_version\"><value>%d</value></attribute>\n",
 			     command, EMIT_API_VERSION);
 	} else {
-		emit_object(e, NULL);
+		emit_object(e, nullptr);
 		emit_text(e, "$schema", "http://json-schema.org/draft-07/schema#");
 		emit_text(e, "$comment", "SPDX-License-Identifier: GPL-2.0-or-later");
 		json_begin_properties(e);
@@ -256,7 +256,7 @@ int main(int argc, char **argv)
 				  .count = 1,
 				  .cluster = &cluster };
 	const char *file = argc == 2 ? argv[1] : "";
-	enum command_form form = strstr(file, ".rng") != NULL ? FORM_XML : FORM_JSON;
+	enum command_form form = strstr(file, ".rng") != nullptr ? FORM_XML : FORM_JSON;
 
 	a->arbiter_count = a->evict.count = a->evict.poison_count = 1;
 	a->disk[0].peer[0].node_id = 1;
@@ -264,21 +264,21 @@ int main(int argc, char **argv)
 	a->disk[0].accepted.grant.set = a->disk[0].accepted.pending = 1;
 	a->disk[0].decision = (struct decision_status){ .at_ms = 1, .count = 1, .set = 1 };
 	a->disk[0].decision.before = a->disk[0].decision.view[0].set = 1;
-	if (strstr(file, "qarbctl-status.") != NULL)
+	if (strstr(file, "qarbctl-status.") != nullptr)
 		status_emit(sample_health(r), form);
-	else if (strstr(file, "qarbctl-health.") != NULL)
+	else if (strstr(file, "qarbctl-health.") != nullptr)
 		health_emit_without_status(sample_health(r), form);
-	else if (strstr(file, "qarbctl-why.") != NULL)
+	else if (strstr(file, "qarbctl-why.") != nullptr)
 		why_emit(r, form);
-	else if (strstr(file, "qarbctl-heuristics.") != NULL)
+	else if (strstr(file, "qarbctl-heuristics.") != nullptr)
 		heuristics_emit(&r->checks, form);
-	else if (strstr(file, "qarbctl-timing.") != NULL)
+	else if (strstr(file, "qarbctl-timing.") != nullptr)
 		timing_emit(&timing, form);
-	else if (strstr(file, "qarbctl-timeline.") != NULL)
+	else if (strstr(file, "qarbctl-timeline.") != nullptr)
 		sample_incident(print_timeline, form);
-	else if (strstr(file, "qarbctl-history.") != NULL)
+	else if (strstr(file, "qarbctl-history.") != nullptr)
 		sample_incident(print_history, form);
-	else if (strstr(file, "qarb-witness-status.schema.json") != NULL)
+	else if (strstr(file, "qarb-witness-status.schema.json") != nullptr)
 		status_print_json(&witness);
 	else
 		return command_refuse(COMMAND_USAGE, "no schema is named '%s'", file);

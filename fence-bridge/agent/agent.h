@@ -35,19 +35,19 @@ extern const char metadata_xml[];
 void options_init(struct agent_options *o);
 
 /* Set a parameter. Unknown names are ignored. returns: RC_OK | RC_BADVALUE. */
-RC_MUST_CHECK enum rc options_set(struct agent_options *o, const char *name, const char *value);
+enum rc options_set(struct agent_options *o, const char *name, const char *value);
 /* Parse a "name=value" line of standard input, without its newline. Blank lines and comments are
  * ignored. returns: RC_SYNTAX, or the result of options_set(). */
-RC_MUST_CHECK enum rc options_line(struct agent_options *o, const char *line);
+enum rc options_line(struct agent_options *o, const char *line);
 
-/* daemon.c: the fence agent's requests to the local qarbd. Each returns NULL, or one line with the
- * reason for its failure, which is valid until the next request. */
+/* daemon.c: the fence agent's requests to the local qarbd. Each returns nullptr, or one line with
+ * the reason for its failure, which is valid until the next request. */
 
 /* Get a fresh status. A stale one is a failure. out: s, on success. */
-RC_MUST_CHECK const char *daemon_status(struct ipc_status *s);
+[[nodiscard]] const char *daemon_status(struct ipc_status *s);
 
 /* Have qarbd write a poison order for the node's current incarnation to its own slot. */
-RC_MUST_CHECK const char *daemon_poison(uint32_t node_id);
+[[nodiscard]] const char *daemon_poison(uint32_t node_id);
 
 /* Is it certain that the node has not been a member since this node's corosync started? */
 bool daemon_never_joined(uint32_t node_id);

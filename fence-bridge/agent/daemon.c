@@ -11,7 +11,7 @@ enum { DAEMON_WAIT_MS = 3000 };
 
 static struct ipc_response daemon_response; /* too large for the stack */
 
-/* returns: NULL, or the reason for the failure. */
+/* returns: nullptr, or the reason for the failure. */
 static const char *daemon_ask(const struct ipc_request *q)
 {
 	struct ipc_result a = ipc_request_send(q, DAEMON_WAIT_MS, &daemon_response);
@@ -30,7 +30,7 @@ static const char *daemon_ask(const struct ipc_request *q)
 	if (a.rc != RC_OK)
 		return "invalid answer from qarbd";
 	if (daemon_response.rc == RC_OK)
-		return NULL;
+		return nullptr;
 	return daemon_response.text[0] != 0 ? daemon_response.text : rc_text(daemon_response.rc);
 }
 
@@ -38,13 +38,13 @@ const char *daemon_status(struct ipc_status *s)
 {
 	const char *error = daemon_ask(&(struct ipc_request){ .type = IPC_STATUS });
 
-	if (error != NULL)
+	if (error != nullptr)
 		return error;
 	/* A status that comes with a warning is stale, and proves nothing about the present. */
 	if (daemon_response.text[0] != 0)
 		return daemon_response.text;
 	*s = daemon_response.status;
-	return NULL;
+	return nullptr;
 }
 
 const char *daemon_poison(uint32_t node_id)

@@ -31,7 +31,7 @@ static void agent_read_status(void)
 {
 	const char *error = daemon_status(&agent_status);
 
-	if (error != NULL)
+	if (error != nullptr)
 		agent_fail("%s", error);
 	if (!policy_has_slots(&agent_status.arb.policy))
 		agent_fail("no node can be fenced through the arbiter: " NEEDS_WITNESS);
@@ -75,7 +75,8 @@ static void agent_require_proof(const struct agent_options *o, enum verdict v,
 }
 
 /* Poison each incarnation once. A restarted daemon needs a new order.
- * in, out: poisoned, the incarnation that has been poisoned. returns: why that failed, or NULL. */
+ * in, out: poisoned, the incarnation that has been poisoned. returns: why that failed, or
+ * nullptr. */
 static const char *agent_poison(const struct agent_options *o, uint32_t node_id,
 				const struct verdict_memory *memory, uint64_t *poisoned)
 {
@@ -83,14 +84,14 @@ static const char *agent_poison(const struct agent_options *o, uint32_t node_id,
 	const char *trouble;
 
 	if (incarnation == *poisoned || incarnation == 0)
-		return NULL;
+		return nullptr;
 	trouble = daemon_poison(node_id);
-	if (trouble != NULL)
+	if (trouble != nullptr)
 		return trouble;
 	*poisoned = incarnation;
 	if (o->verbose)
 		agent_log("%s: ordered to fence itself", o->plug);
-	return NULL;
+	return nullptr;
 }
 
 static int agent_fence(const struct agent_options *o)
@@ -98,7 +99,7 @@ static int agent_fence(const struct agent_options *o)
 	uint64_t end_ms = clock_now_ms() + (uint64_t)o->power_timeout_s * 1000;
 	uint64_t unsafe_ms = (uint64_t)o->unsafe_silence_s * 1000, poisoned = 0;
 	uint32_t node_id = agent_target(o->plug);
-	struct verdict_memory memory = { 0 };
+	struct verdict_memory memory = {};
 	struct verdict_evidence f;
 	enum verdict v, last = VERDICT_RUNNING;
 
@@ -121,11 +122,12 @@ static int agent_fence(const struct agent_options *o)
 		trouble = agent_poison(o, node_id, &memory, &poisoned);
 		if (clock_now_ms() >= end_ms)
 			agent_fail("%s: not known to be dead after %u s: %s%s%s", o->plug,
-				   o->power_timeout_s, verdict_text(v), trouble != NULL ? "; " : "",
-				   trouble != NULL ? trouble : "");
+				   o->power_timeout_s, verdict_text(v),
+				   trouble != nullptr ? "; " : "",
+				   trouble != nullptr ? trouble : "");
 		(void)ipc_wake(0); /* a rest must not begin meanwhile */
 		clock_sleep_ms(AGENT_POLL_MS);
-		if (daemon_status(&agent_status) == NULL)
+		if (daemon_status(&agent_status) == nullptr)
 			v = verdict_evaluate(&agent_status.arb, node_id, &memory, unsafe_ms, &f);
 	}
 	if (v == VERDICT_UNSAFE)
@@ -142,7 +144,7 @@ static int agent_fence(const struct agent_options *o)
 
 static int agent_power_status(const struct agent_options *o)
 {
-	struct verdict_memory memory = { 0 };
+	struct verdict_memory memory = {};
 	struct verdict_evidence f;
 	uint32_t node_id = agent_target(o->plug);
 	enum verdict v = VERDICT_RUNNING;
@@ -227,7 +229,7 @@ static const char agent_help[] =
 
 static void agent_read_input(struct agent_options *o)
 {
-	char *line = NULL;
+	char *line = nullptr;
 	size_t room = 0;
 
 	while (getline(&line, &room, stdin) >= 0) {
@@ -241,7 +243,7 @@ static void agent_read_input(struct agent_options *o)
 static void agent_read_arguments(struct agent_options *o, int argc, char **argv)
 {
 	static const char *const names[] = { "action", "plug", "power_timeout", "unsafe_silence" };
-	const char *values[ARRAY_SIZE(names)] = { NULL };
+	const char *values[ARRAY_SIZE(names)] = { nullptr };
 	const struct command_option options[] = {
 		{ .name = "action", .letter = 'o', .text = &values[0] },
 		{ .name = "plug", .letter = 'n', .text = &values[1] },
@@ -249,16 +251,16 @@ static void agent_read_arguments(struct agent_options *o, int argc, char **argv)
 		{ .name = "unsafe-silence", .text = &values[3] },
 		{ .name = "verbose", .letter = 'v', .flag = &o->verbose },
 		{ .name = "version", .letter = 'V', .flag = &command_version_wanted },
-		{ .name = NULL },
+		{ .name = nullptr },
 	};
-	const struct command_line line = { "", agent_help, options, 0, 0, NULL };
+	const struct command_line line = { "", agent_help, options, 0, 0, nullptr };
 	int code = command_read(&line, &argc, &argv);
 
 	/* Not COMMAND_USAGE: from a fence agent, exit code 2 means that the node is off. */
 	if (code != COMMAND_GO_ON)
 		command_exit(code == COMMAND_DONE ? AGENT_SUCCEEDED : AGENT_FAILED);
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
-		if (values[i] != NULL && options_set(o, names[i], values[i]) != RC_OK)
+		if (values[i] != nullptr && options_set(o, names[i], values[i]) != RC_OK)
 			agent_fail("%s", o->error);
 }
 

@@ -46,7 +46,7 @@ struct verdict_sum {
 	uint64_t proven_ms[ARBITERS_MAX];
 };
 
-/* returns: the node's slot on one arbiter; NULL if it cannot be read there. */
+/* returns: the node's slot on one arbiter; nullptr if it cannot be read there. */
 static const struct peer_status *verdict_slot(const struct arb_status *s, uint32_t disk,
 					      uint32_t node_id)
 {
@@ -54,9 +54,9 @@ static const struct peer_status *verdict_slot(const struct arb_status *s, uint32
 	const struct peer_status *p;
 
 	if (d->phase != DISK_BEATING || !d->shared)
-		return NULL;
+		return nullptr;
 	p = disk_status_peer(d, node_id);
-	return p != NULL && p->silent_ms != UINT64_MAX ? p : NULL;
+	return p != nullptr && p->silent_ms != UINT64_MAX ? p : nullptr;
 }
 
 /* Does the slot belong to the instance that is to be fenced (the target)? A daemon can outlive its
@@ -111,24 +111,25 @@ static void verdict_set_target(struct verdict_memory *m, const struct peer_statu
 static void verdict_find_target(const struct arb_status *s, const struct peer_status *const slot[],
 				struct verdict_memory *m)
 {
-	const struct peer_status *last = NULL, *works = NULL;
+	const struct peer_status *last = nullptr, *works = nullptr;
 
 	for (uint32_t i = 0; i < s->arbiter_count; i++) {
 		const struct peer_status *p = slot[i];
 
-		if (p == NULL)
+		if (p == nullptr)
 			continue;
-		if (last == NULL || p->silent_ms < last->silent_ms)
+		if (last == nullptr || p->silent_ms < last->silent_ms)
 			last = p;
-		if (verdict_is_active(m, p) && (works == NULL || p->silent_ms < works->silent_ms))
+		if (verdict_is_active(m, p) &&
+		    (works == nullptr || p->silent_ms < works->silent_ms))
 			works = p;
 	}
-	if (works != NULL)
+	if (works != nullptr)
 		verdict_set_target(m, works, s->now_ms);
-	else if (m->instance.incarnation == 0 && last != NULL)
+	else if (m->instance.incarnation == 0 && last != nullptr)
 		verdict_set_target(m, last, s->now_ms);
 	for (uint32_t i = 0; i < s->arbiter_count; i++)
-		if (slot[i] != NULL && verdict_is_target(m, slot[i]))
+		if (slot[i] != nullptr && verdict_is_target(m, slot[i]))
 			m->seen_on |= (uint64_t)1 << i;
 }
 
@@ -192,7 +193,7 @@ enum verdict verdict_evaluate(const struct arb_status *s, uint32_t node_id,
 			      struct verdict_evidence *evidence)
 {
 	const struct peer_status *slot[ARBITERS_MAX];
-	struct verdict_sum sum = { 0 };
+	struct verdict_sum sum = {};
 	bool member = members_contain(&s->view.members, node_id);
 
 	/* A node that rests is silent for rest_ms, although it runs. */
@@ -201,13 +202,13 @@ enum verdict verdict_evaluate(const struct arb_status *s, uint32_t node_id,
 	memset(evidence, 0, sizeof(*evidence));
 	for (uint32_t i = 0; i < s->arbiter_count; i++) {
 		slot[i] = verdict_slot(s, i, node_id);
-		if (slot[i] != NULL && verdict_is_later(m, i, slot[i]))
+		if (slot[i] != nullptr && verdict_is_later(m, i, slot[i]))
 			return VERDICT_REBOOTED;
 	}
 	verdict_find_target(s, slot, m);
 	m->was_out = m->was_out || !member;
 	for (uint32_t i = 0; i < s->arbiter_count; i++) {
-		if (slot[i] == NULL)
+		if (slot[i] == nullptr)
 			continue;
 		sum.proven_ms[i] = verdict_proven_ms(s, &s->disk[i], slot[i]);
 		verdict_add(&sum, slot[i], m, evidence);

@@ -27,11 +27,11 @@ void bridge_reread_history(struct bridge *b)
 	b->history_ms = 0;
 }
 
-/* in: text, the reason, which may be e->text; NULL keeps the old reason. */
+/* in: text, the reason, which may be e->text; nullptr keeps the old reason. */
 static void bridge_set_phase(struct bridge_entry *e, enum bridge_phase phase, uint64_t now_ms,
 			     const char *text)
 {
-	if (text != NULL && text != e->text)
+	if (text != nullptr && text != e->text)
 		(void)snprintf(e->text, sizeof(e->text), "%s", text);
 	e->phase = phase;
 	e->phase_ms = now_ms;
@@ -50,7 +50,7 @@ struct bridge_entry *bridge_find(struct bridge *b, const struct evict_order *o)
 	for (struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES; e++)
 		if (e->phase != BRIDGE_FREE && bridge_is_for(e, o))
 			return e;
-	return NULL;
+	return nullptr;
 }
 
 /* Does qarbd or hang.c still give the order of this entry? */
@@ -62,7 +62,7 @@ static bool bridge_is_ordered(const struct bridge *b, const struct bridge_entry 
 		if (bridge_is_for(e, &of_qarbd->order[k]))
 			return true;
 	for (uint32_t i = 0; i < b->answer.node_count; i++)
-		if (hang_order_of(b, i) != NULL && bridge_is_for(e, hang_order_of(b, i)))
+		if (hang_order_of(b, i) != nullptr && bridge_is_for(e, hang_order_of(b, i)))
 			return true;
 	return false;
 }
@@ -70,13 +70,13 @@ static bool bridge_is_ordered(const struct bridge *b, const struct bridge_entry 
 /* returns: a free entry, or the oldest one that is neither listed nor waiting for the fencer. */
 static struct bridge_entry *bridge_new_entry(struct bridge *b)
 {
-	struct bridge_entry *oldest = NULL;
+	struct bridge_entry *oldest = nullptr;
 
 	for (struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES; e++) {
 		if (e->phase == BRIDGE_FREE)
 			return e;
 		if (!e->listed && e->phase != BRIDGE_ASKED &&
-		    (oldest == NULL || e->phase_ms < oldest->phase_ms))
+		    (oldest == nullptr || e->phase_ms < oldest->phase_ms))
 			oldest = e;
 	}
 	return oldest;
@@ -111,9 +111,9 @@ static void bridge_take_order(struct bridge *b, uint64_t now_ms, const struct ev
 {
 	struct bridge_entry *e = bridge_find(b, o);
 
-	if (e == NULL) {
+	if (e == nullptr) {
 		e = bridge_new_entry(b);
-		if (e == NULL)
+		if (e == nullptr)
 			return; /* more outstanding requests than nodes */
 		memset(e, 0, sizeof(*e));
 		bridge_begin(e, o, now_ms);
@@ -152,7 +152,7 @@ void bridge_take_answer(struct bridge *b, uint64_t now_ms, const struct evict_an
 		if (a->orders.order[k].node_id != a->own_node_id)
 			bridge_take_order(b, now_ms, &a->orders.order[k]);
 	for (uint32_t i = 0; i < a->node_count; i++)
-		if (hang_order_of(b, i) != NULL)
+		if (hang_order_of(b, i) != nullptr)
 			bridge_take_order(b, now_ms, hang_order_of(b, i));
 }
 
@@ -204,7 +204,7 @@ static void bridge_fail(struct bridge_entry *e, uint64_t now_ms, const char *tex
 static void bridge_end_probe(struct bridge_entry *e, uint64_t now_ms)
 {
 	e->probed = true;
-	bridge_set_phase(e, BRIDGE_WAITING, now_ms, NULL);
+	bridge_set_phase(e, BRIDGE_WAITING, now_ms, nullptr);
 }
 
 void bridge_probing(struct bridge *b, uint64_t now_ms, uint64_t token, uint32_t count)
@@ -329,7 +329,7 @@ void bridge_history(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok)
 			bridge_set_phase(e, BRIDGE_WAITING, now_ms,
 					 "the node is already being fenced");
 		} else {
-			bridge_set_phase(e, BRIDGE_CHECKING, now_ms, NULL);
+			bridge_set_phase(e, BRIDGE_CHECKING, now_ms, nullptr);
 		}
 		return;
 	}
@@ -340,21 +340,21 @@ void bridge_history(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok)
 
 /* ---- the next action ---- */
 
-/* Does Pacemaker have a node with corosync's name and id? returns: NULL if so, or else the
+/* Does Pacemaker have a node with corosync's name and id? returns: nullptr if so, or else the
  * problem. in: n, Pacemaker's node of that name. */
 static const char *bridge_name_problem(const struct cibnode *n, const char *name, uint32_t node_id)
 {
 	if (name[0] == 0)
 		return "the node has no name in corosync's nodelist";
-	if (n == NULL)
+	if (n == nullptr)
 		return "Pacemaker has no node with the name in corosync's nodelist";
 	if (n->node_id != node_id)
 		return "the node has different ids in Pacemaker and in corosync";
-	return NULL;
+	return nullptr;
 }
 
 /* in: n and problem, see bridge_name_problem().
- * returns: the reason why no fencing may be requested now, or NULL. */
+ * returns: the reason why no fencing may be requested now, or nullptr. */
 static const char *bridge_obstacle(const struct bridge *b, const struct cibnode *n,
 				   const char *problem, uint64_t now_ms)
 {
@@ -364,17 +364,17 @@ static const char *bridge_obstacle(const struct bridge *b, const struct cibnode 
 		return "this node does not hold the vote";
 	if (!b->cib.known)
 		return "the CIB is not readable";
-	if (b->cib.disabled != NULL)
+	if (b->cib.disabled != nullptr)
 		return b->cib.disabled;
-	if (problem != NULL)
+	if (problem != nullptr)
 		return problem;
-	if (n != NULL && n->shutting_down && RULE(a_shutdown_forbids_eviction))
+	if (n != nullptr && n->shutting_down && RULE(a_shutdown_forbids_eviction))
 		return "the node is shutting down";
-	if (n != NULL && n->controller_left && RULE(a_shutdown_forbids_eviction))
+	if (n != nullptr && n->controller_left && RULE(a_shutdown_forbids_eviction))
 		return "the node's controller has left the cluster";
 	if (!b->fencer)
 		return "Pacemaker's fencer is not available";
-	return NULL;
+	return nullptr;
 }
 
 /* A node that has recovered must not be fenced. So the request follows a missed question at once.
@@ -396,11 +396,11 @@ static void bridge_request(struct bridge *b, struct bridge_entry *e, uint64_t no
 	if (!e->probed) {
 		a->type = BRIDGE_ASK_DEVICES;
 		a->timeout_s = BRIDGE_PROBE_MS / 1000;
-		bridge_set_phase(e, BRIDGE_PROBING, now_ms, NULL);
+		bridge_set_phase(e, BRIDGE_PROBING, now_ms, nullptr);
 	} else if (e->phase == BRIDGE_WAITING) {
 		a->type = BRIDGE_ASK_HISTORY;
 		e->pending_elsewhere = false;
-		bridge_set_phase(e, BRIDGE_CHECKING, now_ms, NULL);
+		bridge_set_phase(e, BRIDGE_CHECKING, now_ms, nullptr);
 	} else {
 		a->type = BRIDGE_ASK_FENCE;
 		a->fence = e->order.action;
@@ -411,7 +411,7 @@ static void bridge_request(struct bridge *b, struct bridge_entry *e, uint64_t no
 		a->tolerance_s = (uint32_t)((now_ms - e->since_ms) / 1000) + 1;
 		e->probed = false;
 		e->asked_count++;
-		bridge_set_phase(e, BRIDGE_ASKED, now_ms, NULL);
+		bridge_set_phase(e, BRIDGE_ASKED, now_ms, nullptr);
 	}
 	a->token = e->token = ++b->token;
 }
@@ -433,17 +433,17 @@ static void bridge_step(struct bridge *b, struct bridge_entry *e, uint64_t now_m
 	if (e->phase != BRIDGE_WAITING && e->phase != BRIDGE_CHECKING)
 		return;
 	due = e->phase == BRIDGE_WAITING ? now_ms >= e->next_ms : e->token == 0;
-	if (b->cib.known && problem != NULL && now_ms - e->since_ms >= BRIDGE_NAME_MS) {
+	if (b->cib.known && problem != nullptr && now_ms - e->since_ms >= BRIDGE_NAME_MS) {
 		bridge_set_phase(e, BRIDGE_GIVEN_UP, now_ms, problem);
 	} else if (now_ms >= e->order.deadline_ms) {
 		bridge_set_phase(e, BRIDGE_GIVEN_UP, now_ms,
 				 e->text[0] != 0 ? e->text : "no answer in time");
-	} else if (due && obstacle != NULL) {
+	} else if (due && obstacle != nullptr) {
 		e->next_ms = now_ms + BRIDGE_PAUSE_MS / 4;
 		bridge_set_phase(e, BRIDGE_WAITING, now_ms, obstacle);
 	} else if (due && bridge_awaits_miss(b, e, now_ms)) {
 		e->next_ms = now_ms + BRIDGE_PAUSE_MS / 4;
-		bridge_set_phase(e, BRIDGE_WAITING, now_ms, NULL);
+		bridge_set_phase(e, BRIDGE_WAITING, now_ms, nullptr);
 	} else if (due) {
 		bridge_request(b, e, now_ms, a);
 	}

@@ -4,7 +4,7 @@
 void contact_watch(struct contact *c, uint32_t node_id, uint64_t now_ms)
 {
 	if (node_id == 0)
-		*c = (struct contact){ 0 };
+		*c = (struct contact){};
 	else if (c->node_id != node_id)
 		*c = (struct contact){ .node_id = node_id, .due_ms = now_ms };
 }

@@ -25,14 +25,14 @@ static fencer_result *fencer_answer;
 
 static enum fence_action fencer_action(const char *text)
 {
-	if (text != NULL && strcmp(text, "off") == 0)
+	if (text != nullptr && strcmp(text, "off") == 0)
 		return FENCE_OFF;
-	if (text != NULL && (strcmp(text, "on") == 0 || strcmp(text, "unfencing") == 0))
+	if (text != nullptr && (strcmp(text, "on") == 0 || strcmp(text, "unfencing") == 0))
 		return FENCE_ON;
 	return FENCE_REBOOT;
 }
 
-/* in: client, origin and action may be NULL. */
+/* in: client, origin and action may be nullptr. */
 static struct bridge_seen fencer_describe(const char *target, const char *client,
 					  const char *origin, const char *action)
 {
@@ -41,54 +41,49 @@ static struct bridge_seen fencer_describe(const char *target, const char *client
 
 	(void)snprintf(s.name, sizeof(s.name), "%s", target);
 	(void)snprintf(s.fencing.client, sizeof(s.fencing.client), "%s",
-		       client == NULL ? "" : client);
-	(void)snprintf(s.origin, sizeof(s.origin), "%s", origin == NULL ? "" : origin);
+		       client == nullptr ? "" : client);
+	(void)snprintf(s.origin, sizeof(s.origin), "%s", origin == nullptr ? "" : origin);
 	return s;
 }
 
-static void fencer_on_lost(stonith_t *st, stonith_event_t *event)
+static void fencer_on_lost(stonith_t *st, stonith_event_t *)
 {
-	(void)event;
 	/* The library may still use st, so it is freed before the next connection. */
 	st->state = stonith_disconnected;
 	bridge_set_fencer(fencer_bridge, clock_now_ms(), false);
 }
 
-static void fencer_on_changed(stonith_t *st, stonith_event_t *event)
+static void fencer_on_changed(stonith_t *, stonith_event_t *)
 {
-	(void)st;
-	(void)event;
 	bridge_reread_history(fencer_bridge);
 }
 
 /* Called when a fencing has ended. */
-static void fencer_on_fence(stonith_t *st, stonith_event_t *event)
+static void fencer_on_fence(stonith_t *, stonith_event_t *event)
 {
 	struct bridge_seen s;
 
-	(void)st;
-	if (event == NULL || event->target == NULL)
+	if (event == nullptr || event->target == nullptr)
 		return;
 	s = fencer_describe(event->target, event->client_origin, event->origin, event->action);
 	s.fencing.result = event->result == pcmk_ok ? FENCING_DONE : FENCING_FAILED;
 	bridge_take_fencing(fencer_bridge, clock_now_ms(), &s);
 }
 
-static void fencer_on_result(stonith_t *st, stonith_callback_data_t *data)
+static void fencer_on_result(stonith_t *, stonith_callback_data_t *data)
 {
-	(void)st;
 	fencer_answer((uint64_t)(uintptr_t)data->userdata, data->rc == pcmk_ok,
 		      pcmk_strerror(data->rc));
 }
 
 void fencer_disconnect(void)
 {
-	if (fencer_api == NULL)
+	if (fencer_api == nullptr)
 		return;
-	(void)fencer_api->cmds->remove_notification(fencer_api, NULL);
+	(void)fencer_api->cmds->remove_notification(fencer_api, nullptr);
 	(void)fencer_api->cmds->disconnect(fencer_api);
 	stonith_api_delete(fencer_api);
-	fencer_api = NULL;
+	fencer_api = nullptr;
 }
 
 enum rc fencer_connect(struct bridge *b, fencer_result *on_result)
@@ -110,8 +105,9 @@ enum rc fencer_connect(struct bridge *b, fencer_result *on_result)
 	fencer_answer = on_result;
 	fencer_answer_overdue = false;
 	fencer_api = stonith_api_new();
-	rc = fencer_api != NULL ? fencer_api->cmds->connect(fencer_api, "qarb-fence-bridge", NULL)
-				: -ENOMEM;
+	rc = fencer_api != nullptr
+		     ? fencer_api->cmds->connect(fencer_api, "qarb-fence-bridge", nullptr)
+		     : -ENOMEM;
 	for (size_t i = 0; i < ARRAY_SIZE(wanted) && rc == pcmk_ok; i++)
 		rc = fencer_api->cmds->register_notification(fencer_api, wanted[i].event,
 							     wanted[i].callback);
@@ -124,12 +120,11 @@ enum rc fencer_connect(struct bridge *b, fencer_result *on_result)
 
 static bool fencer_connected(void)
 {
-	return fencer_api != NULL && fencer_api->state != stonith_disconnected;
+	return fencer_api != nullptr && fencer_api->state != stonith_disconnected;
 }
 
-static void fencer_on_status(stonith_t *st, stonith_callback_data_t *data)
+static void fencer_on_status(stonith_t *, stonith_callback_data_t *data)
 {
-	(void)st;
 	bridge_probed(fencer_bridge, clock_now_ms(), (uint64_t)(uintptr_t)data->userdata,
 		      data->rc == pcmk_ok);
 }
@@ -216,24 +211,24 @@ static gint fencer_compare(gconstpointer a, gconstpointer b)
 
 enum rc fencer_history(const char *name)
 {
-	stonith_history_t *all = NULL;
-	GSList *sorted = NULL;
+	stonith_history_t *all = nullptr;
+	GSList *sorted = nullptr;
 	int rc;
 
 	if (!fencer_connected())
 		return RC_AGAIN;
-	rc = fencer_api->cmds->history(fencer_api, st_opt_sync_call, name[0] == 0 ? NULL : name,
+	rc = fencer_api->cmds->history(fencer_api, st_opt_sync_call, name[0] == 0 ? nullptr : name,
 				       &all, FENCER_ANSWER_S - FENCER_LIBRARY_S);
 	fencer_answer_overdue = rc != pcmk_ok && rc != -ENODEV;
 	if (fencer_answer_overdue)
 		return RC_AGAIN;
 	/* The fencer returns the history in hash order. Put the newest last, because the last
 	 * report wins. */
-	for (stonith_history_t *h = all; h != NULL; h = h->next)
-		if (h->target != NULL)
+	for (stonith_history_t *h = all; h != nullptr; h = h->next)
+		if (h->target != nullptr)
 			sorted = g_slist_append(sorted, h);
 	sorted = g_slist_sort(sorted, fencer_compare);
-	for (const GSList *at = sorted; at != NULL; at = at->next)
+	for (const GSList *at = sorted; at != nullptr; at = at->next)
 		fencer_report(at->data);
 	g_slist_free(sorted);
 	stonith_history_free(all);

@@ -19,7 +19,7 @@ typedef void fencer_result(uint64_t token, bool ok, const char *text);
 
 /* From now on, report all fencings, changes of the history and the connection's state to b.
  * returns: RC_OK | RC_AGAIN: the fencer is not running. */
-RC_MUST_CHECK enum rc fencer_connect(struct bridge *b, fencer_result *on_result);
+enum rc fencer_connect(struct bridge *b, fencer_result *on_result);
 void fencer_disconnect(void);
 
 /* Ask a device for the status of the target. returns: whether bridge_probed() will get an answer.
@@ -30,6 +30,6 @@ void fencer_fence(const struct bridge_action *a);
 
 /* Report every fencing of a node (empty name: of all nodes) to the bridge, the oldest first.
  * returns: RC_OK | RC_AGAIN. */
-RC_MUST_CHECK enum rc fencer_history(const char *name);
+enum rc fencer_history(const char *name);
 
 #endif

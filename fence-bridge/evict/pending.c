@@ -19,7 +19,7 @@ static struct pending_fencing *item_of(struct pending_fencings *u, uint32_t node
 		if (u->item[i].node_id == node_id)
 			return &u->item[i];
 	}
-	return NULL;
+	return nullptr;
 }
 
 /* A node that has been fenced no longer coordinates any fencing. */
@@ -52,7 +52,7 @@ bool pending_update(struct pending_fencings *u, uint64_t now_ms, uint32_t node_i
 {
 	struct pending_fencing *p = item_of(u, node_id);
 
-	if (p == NULL)
+	if (p == nullptr)
 		return false;
 	if (f->action != FENCE_ON && f->result != FENCING_STARTED) {
 		/* The history also lists older fencings of the node, which do not end this one. */

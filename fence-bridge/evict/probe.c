@@ -21,7 +21,7 @@ static uint32_t probe_each(const struct cibfencer_question *q, const struct brid
 	const xmlNode *resources = cibxml_child(q->configuration, "resources");
 	uint32_t count = 0;
 
-	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
+	for (const xmlNode *n = resources; n != nullptr; n = cibxml_walk(resources, n)) {
 		const struct cibdevice d = { q->ids, q->configuration, n };
 
 		if (cibdevice_is(q->ids, n) && cibdevice_covers(&d, a->name) != CIBDEVICE_NO)
@@ -38,8 +38,8 @@ uint32_t probe_devices(const xmlNode *cib, const struct bridge_action *a)
 	q.target = cibservices_child_with(cibxml_child(q.configuration, "nodes"), "node", "uname",
 					  a->name);
 	q.ids = cibxml_index(q.configuration);
-	if (q.target != NULL && !probe_has_levels(&q) && RULE(the_fencer_needs_no_hung_node))
+	if (q.target != nullptr && !probe_has_levels(&q) && RULE(the_fencer_needs_no_hung_node))
 		count = probe_each(&q, a);
-	xmlHashFree(q.ids, NULL);
+	xmlHashFree(q.ids, nullptr);
 	return count;
 }

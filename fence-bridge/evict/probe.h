@@ -13,7 +13,7 @@
 
 #include "fence-bridge/evict/bridge.h"
 
-/* in: cib, the root element or NULL. returns: how many devices were asked. */
+/* in: cib, the root element or nullptr. returns: how many devices were asked. */
 uint32_t probe_devices(const xmlNode *cib, const struct bridge_action *a);
 
 #endif

@@ -29,11 +29,11 @@ static const struct bridge_entry *bridge_shown_order(struct bridge *b, uint32_t 
 {
 	const struct bridge_entry *e = bridge_find(b, &b->hang[i].order);
 
-	if (e == NULL || e->order.node_id != b->answer.node[i].node_id)
-		return NULL;
+	if (e == nullptr || e->order.node_id != b->answer.node[i].node_id)
+		return nullptr;
 	if (b->contact[i].misses == 0 || e->listed || e->phase == BRIDGE_ASKED)
 		return e;
-	return e->phase == BRIDGE_DONE && e->phase_ms >= b->contact[i].first_ms ? e : NULL;
+	return e->phase == BRIDGE_DONE && e->phase_ms >= b->contact[i].first_ms ? e : nullptr;
 }
 
 static void bridge_report_hang(struct bridge *b, uint32_t i, struct hang_reports *out)
@@ -42,12 +42,12 @@ static void bridge_report_hang(struct bridge *b, uint32_t i, struct hang_reports
 	const struct contact *c = &b->contact[i];
 	struct hang_report *h;
 
-	if ((c->misses == 0 && e == NULL) || out->count == EVICT_ORDERS_MAX)
+	if ((c->misses == 0 && e == nullptr) || out->count == EVICT_ORDERS_MAX)
 		return;
 	h = &out->item[out->count++];
 	h->node_id = b->answer.node[i].node_id;
 	h->lasts = c->misses != 0;
-	if (e != NULL) {
+	if (e != nullptr) {
 		h->since_ms = e->since_ms;
 		bridge_report_order(e, &h->order);
 	} else {
@@ -74,7 +74,7 @@ static void bridge_report_facts(const struct bridge *b, struct bridge_facts *out
 	out->leaves_running = b->cib.leaves_running;
 	out->fencer = b->fencer;
 	out->known = b->cib.known;
-	out->fencing_enabled = b->cib.known && b->cib.disabled == NULL;
+	out->fencing_enabled = b->cib.known && b->cib.disabled == nullptr;
 	out->maintenance = b->cib.maintenance;
 	for (uint32_t i = 0; i < b->answer.node_count; i++) {
 		const struct evict_node *n = &b->answer.node[i];
@@ -82,7 +82,7 @@ static void bridge_report_facts(const struct bridge *b, struct bridge_facts *out
 		struct node_facts *o = &out->node[out->count++];
 
 		o->node_id = n->node_id;
-		o->known = f != NULL && f->node_id == n->node_id;
+		o->known = f != nullptr && f->node_id == n->node_id;
 		if (!o->known)
 			continue;
 		/* Fencing that leaves the node running would not end its silence. */
@@ -100,9 +100,9 @@ static void bridge_report_pacemaker(const struct bridge *b, struct pacemaker_rep
 		const struct evict_node *n = &b->answer.node[i];
 		const struct cibnode *f = cluster_state_find(&b->cib, n->name);
 
-		if (f != NULL && f->fenced_if_missing)
+		if (f != nullptr && f->fenced_if_missing)
 			out->expected |= slot_bit(i);
-		if (f != NULL && b->failed[i].node_id == n->node_id)
+		if (f != nullptr && b->failed[i].node_id == n->node_id)
 			out->failed[out->failed_count++] = b->failed[i];
 	}
 }

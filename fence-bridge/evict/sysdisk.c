@@ -61,8 +61,8 @@ static gpointer sysdisk_run(gpointer bridge)
 		(void)!write(fd, "", 1);
 		(void)close(fd);
 	}
-	(void)g_idle_add_full(G_PRIORITY_DEFAULT, sysdisk_on_end, bridge, NULL);
-	return NULL;
+	(void)g_idle_add_full(G_PRIORITY_DEFAULT, sysdisk_on_end, bridge, nullptr);
+	return nullptr;
 }
 
 /* The main loop must go on meanwhile, or qarbd would lose this node's weight. */
@@ -72,8 +72,8 @@ void sysdisk_write(struct bridge *b)
 
 	if (sysdisk_is_writing)
 		return;
-	thread = g_thread_try_new("sysdisk", sysdisk_run, b, NULL);
-	if (thread == NULL)
+	thread = g_thread_try_new("sysdisk", sysdisk_run, b, nullptr);
+	if (thread == nullptr)
 		return;
 	sysdisk_is_writing = true;
 	g_thread_unref(thread);

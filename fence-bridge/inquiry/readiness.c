@@ -22,7 +22,7 @@ static bool readiness_has_fencer(void)
 	bool connected;
 	int fd;
 
-	if (fencer == NULL)
+	if (fencer == nullptr)
 		return false;
 	connected = fencer->cmds->connect(fencer, INQUIRY_NAME, &fd) == pcmk_ok;
 	stonith_api_delete(fencer);
@@ -32,12 +32,12 @@ static bool readiness_has_fencer(void)
 static void readiness_ask_qarbctl(FILE *out)
 {
 	char path[PATH_MAX], *lines;
-	const char *argv[] = { "qarbctl", "own-problems", NULL };
+	const char *argv[] = { "qarbctl", "own-problems", nullptr };
 
 	if (child_find_sibling(argv[0], path) && access(path, X_OK) == 0)
 		argv[0] = path;
 	lines = child_output_of(argv, READINESS_WAIT_MS);
-	(void)fputs(lines != NULL ? lines : "unchecked its qarbctl gets no status\n", out);
+	(void)fputs(lines != nullptr ? lines : "unchecked its qarbctl gets no status\n", out);
 	free(lines);
 }
 
@@ -62,10 +62,10 @@ char *readiness_answer(const char *question, uint32_t own_node_id)
 	size_t size;
 	FILE *out = open_memstream(&answer, &size);
 
-	if (out == NULL)
+	if (out == nullptr)
 		abort();
 	(void)fprintf(out, "answer %.*s %u\n", tag_length, question, own_node_id);
-	if (cib == NULL)
+	if (cib == nullptr)
 		(void)fputs("unchecked its CIB manager does not answer\n", out);
 	else if (!readiness_has_fencer())
 		(void)fputs("unchecked its fencer does not answer\n", out);

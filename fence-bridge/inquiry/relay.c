@@ -59,12 +59,12 @@ static bool relay_may_ask(int fd)
 	if (peer_trusted(fd))
 		return true;
 	haclient = getgrnam("haclient");
-	return haclient != NULL && peer_has_group(fd, haclient->gr_gid);
+	return haclient != nullptr && peer_has_group(fd, haclient->gr_gid);
 }
 
 static void relay_accept(void)
 {
-	int fd = accept4(relay.fd[FD_LISTENER].fd, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
+	int fd = accept4(relay.fd[FD_LISTENER].fd, nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC);
 	int i = FD_CLIENTS;
 
 	if (fd < 0)
@@ -86,7 +86,7 @@ static void relay_send_to_clients(const char *text)
 
 /* ---- the group ---- */
 
-static _Noreturn void relay_answer(const char *question)
+[[noreturn]] static void relay_answer(const char *question)
 {
 	char *answer;
 
@@ -100,19 +100,15 @@ static _Noreturn void relay_answer(const char *question)
 	_exit(0);
 }
 
-static void relay_on_message(cpg_handle_t handle, const struct cpg_name *group, uint32_t node_id,
-			     uint32_t pid, void *message, size_t size)
+static void relay_on_message(cpg_handle_t, const struct cpg_name *, uint32_t, uint32_t,
+			     void *message, size_t size)
 {
 	static char text[INQUIRY_SIZE];
 	const char *question;
 
-	(void)handle;
-	(void)group;
-	(void)node_id;
-	(void)pid;
 	(void)snprintf(text, sizeof(text), "%.*s", (int)size, (const char *)message);
 	question = cibvalue_after(text, "ask ");
-	if (question == NULL) {
+	if (question == nullptr) {
 		relay_send_to_clients(text);
 	} else if (relay.children < RELAY_CHILDREN_MAX) {
 		pid_t child = fork();
@@ -145,7 +141,7 @@ static void relay_leave(void)
 {
 	(void)cpg_finalize(relay.group);
 	relay.fd[FD_GROUP].fd = -1;
-	relay_set_members(NULL, 0);
+	relay_set_members(nullptr, 0);
 }
 
 static void relay_join(void)
@@ -179,7 +175,7 @@ static bool relay_forward(int fd, const char *prefix)
 	struct iovec v = { .iov_base = text, .iov_len = size > 0 ? (size_t)size : 0 };
 
 	text[v.iov_len] = 0;
-	if (cibvalue_after(text, prefix) == NULL)
+	if (cibvalue_after(text, prefix) == nullptr)
 		return false;
 	if (relay.fd[FD_GROUP].fd >= 0)
 		(void)cpg_mcast_joined(relay.group, CPG_TYPE_AGREED, &v, 1);
@@ -206,7 +202,7 @@ static void relay_round(void)
 		relay_listen();
 	if (relay.fd[FD_GROUP].fd < 0)
 		relay_join();
-	while (waitpid(-1, NULL, WNOHANG) > 0)
+	while (waitpid(-1, nullptr, WNOHANG) > 0)
 		relay.children--;
 	connected = relay.fd[FD_LISTENER].fd >= 0 && relay.fd[FD_GROUP].fd >= 0;
 	if (poll(relay.fd, FD_COUNT, connected && relay.children == 0 ? -1 : RELAY_RETRY_MS) <= 0)
@@ -241,7 +237,7 @@ void relay_start(void)
 		relay.fd[i] = (struct pollfd){ .fd = -1, .events = POLLIN };
 	relay.fd[FD_ANSWERS].fd = ends[0];
 	relay.answer_fd = ends[1];
-	relay_set_members(NULL, 0);
+	relay_set_members(nullptr, 0);
 	for (;;)
 		relay_round();
 }

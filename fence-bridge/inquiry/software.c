@@ -14,24 +14,24 @@ static bool software_lacks_agent(const xmlNode *agent)
 	const char *provider = cibxml_attribute(agent, "provider");
 	char path[PATH_MAX];
 
-	if (type == NULL)
+	if (type == nullptr)
 		return false;
 	if (cibxml_has(agent, "class", "lsb") && type[0] != '/')
 		(void)snprintf(path, sizeof(path), "/etc/init.d/%s", type);
-	else if (provider != NULL && access(OCF_AGENTS "/pacemaker", F_OK) == 0)
+	else if (provider != nullptr && access(OCF_AGENTS "/pacemaker", F_OK) == 0)
 		(void)snprintf(path, sizeof(path), OCF_AGENTS "/%s/%s", provider, type);
 	else
 		return false;
 	return access(path, X_OK) != 0;
 }
 
-/* returns: the first word of a line, or NULL. */
+/* returns: the first word of a line, or nullptr. */
 static const char *software_unit_fault(const char *unit)
 {
 	const char *const argv[] = { "systemctl", "show", "--property=LoadState", "--value", "--",
-				     unit,	  NULL };
+				     unit,	  nullptr };
 	char *state = child_output_of(argv, INQUIRY_WAIT_MS);
-	const char *fault = NULL;
+	const char *fault = nullptr;
 
 	if (cibvalue_is(state, "not-found\n"))
 		fault = "lacks";
@@ -47,14 +47,14 @@ static const char *software_agent_fault(const xmlNode *agent)
 {
 	const char *type = cibxml_attribute(agent, "type");
 
-	if (type != NULL && cibxml_has(agent, "class", "systemd"))
+	if (type != nullptr && cibxml_has(agent, "class", "systemd"))
 		return software_unit_fault(type);
-	return software_lacks_agent(agent) ? "lacks" : NULL;
+	return software_lacks_agent(agent) ? "lacks" : nullptr;
 }
 
 static void software_print(const char *fault, const xmlNode *rsc, FILE *out)
 {
-	if (fault != NULL)
+	if (fault != nullptr)
 		(void)fprintf(out, "%s %s\n", fault, cibxml_id(rsc));
 }
 
@@ -62,7 +62,7 @@ void software_report(const struct cibservices_cluster *c, FILE *out)
 {
 	const xmlNode *resources = cibxml_child(c->configuration, "resources");
 
-	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n))
+	for (const xmlNode *n = resources; n != nullptr; n = cibxml_walk(resources, n))
 		if (cibxml_is(n, "primitive") && !cibxml_is(n->parent, "bundle"))
 			software_print(software_agent_fault(cibxml_agent(c->ids, n)), n, out);
 }

@@ -36,8 +36,9 @@ struct forecast_item {
 
 /* Initialise it to zero, except for `log` and `cib`. */
 struct forecast {
-	__attribute__((format(printf, 2, 3))) void (*log)(int level, const char *format, ...);
-	const xmlNode *(*cib)(void); /* returns: the root element of the current CIB, or NULL */
+	[[gnu::format(printf, 2, 3)]]
+	void (*log)(int level, const char *format, ...);
+	const xmlNode *(*cib)(void); /* returns: the root element of the current CIB, or nullptr */
 	uint64_t version;	     /* counts the changes of the CIB */
 	uint64_t date_ms;	     /* when rules with a date last counted as a change */
 	bool borrows_data;	     /* `own` is about a DRBD primary, not about an idle node */
@@ -47,7 +48,7 @@ struct forecast {
 	struct {
 		pid_t pid; /* 0: none runs */
 		int fd;
-		struct forecast_item *item; /* NULL if the answer is no longer needed */
+		struct forecast_item *item; /* nullptr if the answer is no longer needed */
 		uint64_t version;
 	} child;
 };

@@ -6,7 +6,7 @@ static const struct node_serving *serving_find(const struct cluster_state *f, ui
 	for (uint32_t i = 0; f->known && node_id != 0 && i < f->node_count; i++)
 		if (f->node[i].node_id == node_id)
 			return &f->node[i].serving;
-	return NULL;
+	return nullptr;
 }
 
 /* Pacemaker is stopped or has not joined. Could services still be running here? */
@@ -31,24 +31,24 @@ void serving_update(struct serving *s, uint64_t now_ms, const struct cluster_sta
 		    const struct cluster_state *saved, uint32_t node_id)
 {
 	const struct node_serving *seen = serving_find(live, node_id);
-	const struct node_serving *configured = seen != NULL || s->used
+	const struct node_serving *configured = seen != nullptr || s->used
 							? seen
 							: serving_find(saved, node_id);
-	enum cibnode_phase phase = seen != NULL ? seen->phase : CIBNODE_MISSING;
+	enum cibnode_phase phase = seen != nullptr ? seen->phase : CIBNODE_MISSING;
 
 	if (phase != s->phase || !s->used)
 		s->since_ms = now_ms;
 	s->phase = phase;
 	if (s->now.unable == UNABLE_SHUTDOWN)
 		s->ending_until_ms = now_ms + SERVING_GRACE_MS;
-	if (configured != NULL) {
+	if (configured != nullptr) {
 		s->used = true;
 		s->unmanaged = configured->unmanaged;
 	}
 	if (phase != CIBNODE_PROBED && now_ms - s->since_ms < SERVING_GRACE_MS &&
 	    !serving_has_ended(s, now_ms))
 		return;
-	if (seen != NULL && phase >= CIBNODE_UNPROBED) {
+	if (seen != nullptr && phase >= CIBNODE_UNPROBED) {
 		s->now = *seen;
 		s->clear = true;
 	} else if (!serving_may_continue(s)) {

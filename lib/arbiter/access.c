@@ -32,15 +32,15 @@ enum rc access_open(struct access *io, const char *device, enum access_mode mode
 	*io = (struct access){ .ops = access_ops_of(device), .fd = -1 };
 	rc = io->ops->open(io, device, mode);
 	if (rc != RC_OK)
-		io->ops = NULL;
+		io->ops = nullptr;
 	return rc;
 }
 
 void access_close(struct access *io)
 {
-	if (io->ops != NULL)
+	if (io->ops != nullptr)
 		io->ops->close(io);
-	io->ops = NULL;
+	io->ops = nullptr;
 }
 
 static enum rc access_transfer(const struct access *io, struct transfer t, bool writing)
@@ -64,7 +64,7 @@ enum rc access_write(const struct access *io, void *buffer, size_t size, uint64_
 
 enum rc access_read_header(const struct access *io, struct disk_header *h)
 {
-	_Alignas(HEADWIRE_BLOCK_SIZE) uint8_t head[HEADWIRE_SLOT_OFFSET] = { 0 };
+	alignas(HEADWIRE_BLOCK_SIZE) uint8_t head[HEADWIRE_SLOT_OFFSET] = {};
 	enum rc rc = access_read(io, head, sizeof(head), 0);
 
 	return rc == RC_OK ? headwire_choose(head, h) : rc;
@@ -97,7 +97,7 @@ const struct config *access_config(void)
 
 const char *access_key_dir(const struct access_ops *ops)
 {
-	return used_key_dir != NULL ? used_key_dir : ops->key_dir;
+	return used_key_dir != nullptr ? used_key_dir : ops->key_dir;
 }
 
 enum rc access_fail(enum rc rc, enum arbiter_failure failure, const char *why)

@@ -22,7 +22,7 @@ enum access_mode {
 };
 
 struct access {
-	const struct access_ops *ops; /* NULL: closed */
+	const struct access_ops *ops; /* nullptr: closed */
 	int fd;			      /* of an arbiter that is not remote; otherwise -1 */
 };
 
@@ -36,7 +36,7 @@ struct access_key_source {
 	char command[ACCESS_PATH_SIZE]; /* creates it there */
 };
 
-/* returns: the text of a file, or NULL. */
+/* returns: the text of a file, or nullptr. */
 typedef char *access_loader(const char *path);
 
 /* A function that fails gives its reason with access_fail(), or in errno. */
@@ -56,13 +56,13 @@ struct access_ops {
 	/* Only for a kind with keys or credentials, which qarbctl copies to all nodes. */
 	const char *key_dir;
 	const char *credentials_glob; /* with has_credentials: all files with secrets */
-	/* returns: the text that this node uses, or NULL. It lasts until the program ends. */
+	/* returns: the text that this node uses, or nullptr. It lasts until the program ends. */
 	const char *(*key_text)(const struct arbiter_config *a, enum access_file file,
 				access_loader *load);
 	/* out: path, in dir, for a new file.  returns: whether the kind has such a file. */
 	bool (*key_path)(const char *device, enum access_file file, const char *dir,
 			 char path[ACCESS_PATH_SIZE]);
-	/* May be NULL.  returns: whether the arbiter has a key to fetch. */
+	/* May be nullptr.  returns: whether the arbiter has a key to fetch. */
 	bool (*key_source)(const char *device, struct access_key_source *source);
 };
 
@@ -73,16 +73,14 @@ const struct access_ops *access_ops_of(const char *device);
 
 /* in: device, a path or a full address.  out: io, closed unless RC_OK.
  * returns: RC_OK | RC_UNSAFE: the store has failed its trial | RC_SYNTAX | as blkdev_open(). */
-RC_MUST_CHECK enum rc access_open(struct access *io, const char *device, enum access_mode mode);
+enum rc access_open(struct access *io, const char *device, enum access_mode mode);
 /* io may be closed already. */
 void access_close(struct access *io);
 /* returns: RC_OK | RC_TOOSMALL: beyond the end of a device | RC_BADVALUE: EINVAL | RC_IO. */
-RC_MUST_CHECK enum rc access_read(const struct access *io, void *buffer, size_t size,
-				  uint64_t offset);
-RC_MUST_CHECK enum rc access_write(const struct access *io, void *buffer, size_t size,
-				   uint64_t offset);
+enum rc access_read(const struct access *io, void *buffer, size_t size, uint64_t offset);
+enum rc access_write(const struct access *io, void *buffer, size_t size, uint64_t offset);
 /* returns: as headwire_choose() and access_read(). */
-RC_MUST_CHECK enum rc access_read_header(const struct access *io, struct disk_header *h);
+enum rc access_read_header(const struct access *io, struct disk_header *h);
 
 /* returns: why the last call has failed; empty if it has not, or if its result and errno show why.
  */
@@ -92,11 +90,12 @@ enum arbiter_failure access_failure(void);
 
 /* Use the keys and the host names of this configuration. It is not copied. */
 void access_use_config(const struct config *c);
-/* Look for keys and credentials in this directory; NULL: in that of each kind. It is not copied. */
+/* Look for keys and credentials in this directory; nullptr: in that of each kind. It is not
+ * copied. */
 void access_use_keys(const char *dir);
 
 /* For the kinds. */
-const struct config *access_config(void); /* may be NULL */
+const struct config *access_config(void); /* may be nullptr */
 const char *access_key_dir(const struct access_ops *ops);
 /* Set the reason.  returns: rc. */
 enum rc access_fail(enum rc rc, enum arbiter_failure failure, const char *why);

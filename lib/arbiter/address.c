@@ -14,7 +14,7 @@ const struct address_ops *address_ops_of(const struct arbiter_kind *kind)
 enum address_fault address_parse(const struct arbiter_kind *kind, const char *text,
 				 const char *cluster, struct address *a)
 {
-	*a = (struct address){ .why = NULL };
+	*a = (struct address){ .why = nullptr };
 	return address_ops_of(kind)->parse(text, cluster, a);
 }
 

@@ -77,5 +77,5 @@ enum rc renewal_record_write(const char *dir, const struct renewal_record *r)
 
 struct disk_id renewal_record_disk(const struct renewal_record *r, const char *cluster_name)
 {
-	return strcmp(r->cluster_name, cluster_name) == 0 ? r->disk : (struct disk_id){ 0 };
+	return strcmp(r->cluster_name, cluster_name) == 0 ? r->disk : (struct disk_id){};
 }

@@ -20,7 +20,7 @@ struct renewal_record {
 /* in: dir, the state directory.  out: r, all zero if there is no such file. */
 void renewal_record_read(const char *dir, struct renewal_record *r);
 /* returns: RC_OK: the record is durable | RC_IO, with errno set. */
-RC_MUST_CHECK enum rc renewal_record_write(const char *dir, const struct renewal_record *r);
+enum rc renewal_record_write(const char *dir, const struct renewal_record *r);
 /* returns: the disk, or zeros if the record is from when this node belonged to another cluster. */
 struct disk_id renewal_record_disk(const struct renewal_record *r, const char *cluster_name);
 

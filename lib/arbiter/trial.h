@@ -3,7 +3,6 @@
 #ifndef QARB_ARBITER_TRIAL_H
 #define QARB_ARBITER_TRIAL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "model/report/failure.h"

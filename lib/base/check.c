@@ -3,7 +3,7 @@
 
 /* Keep the arguments in the stack frame, for a debugger or a core dump. Nothing is printed, because
  * the caller may be the decider, which must never block. */
-_Noreturn void check_fail(const char *expression, const char *file, int line)
+[[noreturn]] void check_fail(const char *expression, const char *file, int line)
 {
 	const char *volatile check_expression = expression;
 	const char *volatile check_file = file;

@@ -6,7 +6,7 @@
 #ifndef QARB_BASE_CHECK_H
 #define QARB_BASE_CHECK_H
 
-_Noreturn void check_fail(const char *expression, const char *file, int line);
+[[noreturn]] void check_fail(const char *expression, const char *file, int line);
 
 #define CHECK(e)                                                                                   \
 	do {                                                                                       \

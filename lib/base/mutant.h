@@ -14,33 +14,32 @@
 #ifndef QARB_BASE_MUTANT_H
 #define QARB_BASE_MUTANT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #ifdef MUTANT_ENABLE
 
-/* The selected names, with commas between them, or NULL. Not for use outside the macro. */
+/* The selected names, with commas between them, or nullptr. Not for use outside the macro. */
 extern const char *mutant_selected;
 
 /* in: name, one of those compiled in. returns: whether it is selected. */
 bool mutant_is(const char *name);
 
-/* Select faults for this process, or none with NULL. `names` is one name, or a comma-separated list
- * for rules that prevent the same failure. The string must outlive all checks.
+/* Select faults for this process, or none with nullptr. `names` is one name, or a comma-separated
+ * list for rules that prevent the same failure. The string must outlive all checks.
  * returns: false, with nothing selected, if a name does not occur in this binary. */
 bool mutant_select(const char *names);
 
 /* Is any fault selected? */
-#define MUTANT_SELECTED (mutant_selected != NULL)
+#define MUTANT_SELECTED (mutant_selected != nullptr)
 
-/* Iterate over the names compiled in, including duplicates. Pass NULL to begin, then the previous
- * name.  returns: the next name, or NULL at the end. */
+/* Iterate over the names compiled in, including duplicates. Pass nullptr to begin, then the
+ * previous name.  returns: the next name, or nullptr at the end. */
 const char *mutant_next(const char *name);
 
 #define MUTANT(name)                                                                               \
 	(__extension__({                                                                           \
-		static const char mutant_name_[]                                                   \
-			__attribute__((section("qarb_mutants"), used)) = #name;                    \
+		[[gnu::section("qarb_mutants"), gnu::used]]                                        \
+		static const char mutant_name_[] = #name;                                          \
 		mutant_selected &&mutant_is(mutant_name_);                                         \
 	}))
 

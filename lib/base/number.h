@@ -3,7 +3,6 @@
 #ifndef QARB_BASE_NUMBER_H
 #define QARB_BASE_NUMBER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Only digits are accepted: no sign, blank or unit.

@@ -7,9 +7,9 @@ bool ciblocation_applies(const xmlNode *location, const char *node, bool otherwi
 	const xmlNode *test = cibxml_child(rule, "expression");
 	bool equal = cibvalue_is(cibxml_attribute(test, "value"), node);
 
-	if (rule == NULL)
+	if (rule == nullptr)
 		return cibvalue_is(cibxml_attribute(location, "node"), node);
-	if (cibxml_next(rule) != NULL)
+	if (cibxml_next(rule) != nullptr)
 		return otherwise;
 	if (xmlChildElementCount(rule) != 1 || !cibxml_has(test, "attribute", "#uname"))
 		return otherwise;
@@ -26,7 +26,7 @@ bool ciblocation_concerns(const xmlNode *location, const xmlNode *rsc)
 	return false;
 }
 
-/* in: id, of a resource, a template or a tag; or NULL. */
+/* in: id, of a resource, a template or a tag; or nullptr. */
 static bool ciblocation_stands_for(xmlHashTable *ids, const char *id, const xmlNode *rsc)
 {
 	for (CIBXML_EACH(member, cibxml_find(ids, id), "obj_ref"))
@@ -40,9 +40,9 @@ static bool ciblocation_selects(xmlHashTable *ids, const xmlNode *location, cons
 	const char *pattern = cibxml_attribute(location, "rsc-pattern");
 	const char *inverted = cibvalue_after(pattern, "!");
 
-	if (inverted != NULL)
+	if (inverted != nullptr)
 		return !cibvalue_matches(cibxml_id(rsc), inverted);
-	if (pattern != NULL)
+	if (pattern != nullptr)
 		return cibvalue_matches(cibxml_id(rsc), pattern);
 	for (CIBXML_EACH(set, location, "resource_set"))
 		for (CIBXML_EACH(member, cibxml_resolve(ids, set), "resource_ref"))
@@ -65,7 +65,7 @@ int ciblocation_lowest_score(const xmlNode *location)
 
 	for (CIBXML_EACH(rule, location, "rule")) {
 		const char *text = cibxml_attribute(rule, "score");
-		int score = text != NULL ? cibvalue_score(text) : -1;
+		int score = text != nullptr ? cibvalue_score(text) : -1;
 
 		if (score < lowest)
 			lowest = score;

@@ -41,7 +41,7 @@ static char *take_text(int fd)
 	size_t size = end > 0 ? (size_t)end : 0;
 	char *text = calloc(1, size + 1);
 
-	if (text == NULL)
+	if (text == nullptr)
 		abort();
 	if (fd >= 0) {
 		(void)!pread(fd, text, size, 0);
@@ -67,13 +67,13 @@ struct cibprograms_result cibprograms_run(const struct cibprograms_call *call)
 	struct cibprograms_result r;
 
 	memcpy(argv + 3, call->args, sizeof(call->args));
-	if (call->cib_file != NULL)
+	if (call->cib_file != nullptr)
 		(void)snprintf(variable, sizeof(variable), "CIB_file=%s", call->cib_file);
-	r.code = child_run(call->cib_file != NULL ? argv : argv + 2, &o, &r.output);
+	r.code = child_run(call->cib_file != nullptr ? argv : argv + 2, &o, &r.output);
 	if (r.code == CHILD_NOT_RUN)
 		(void)dprintf(errors, "%s", strerror(errno));
 	r.errors = take_text(errors);
-	if (r.output == NULL)
+	if (r.output == nullptr)
 		r.output = take_text(-1);
 	return r;
 }
@@ -95,7 +95,7 @@ int cibprograms_try(const struct cibprograms_call *call)
 xmlNode *cibprograms_read(const struct cibprograms_call *call)
 {
 	struct cibprograms_result r = cibprograms_run(call);
-	xmlNode *root = r.code == 0 ? cibxml_parse(r.output) : NULL;
+	xmlNode *root = r.code == 0 ? cibxml_parse(r.output) : nullptr;
 
 	cibprograms_free(&r);
 	return root;
@@ -106,12 +106,12 @@ const char *cibprograms_clear(void)
 	/* They choose a shadow copy, a file, another cluster, and the view of another user.
 	 * CIB_server and the other variables for a remote CIB count only with CIB_port. */
 	static const char *const names[] = { "CIB_shadow", "CIB_file", "CIB_port", "CIB_user" };
-	const char *found = NULL;
+	const char *found = nullptr;
 
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		const char *value = getenv(names[i]);
 
-		if (found == NULL && value != NULL && value[0] != 0)
+		if (found == nullptr && value != nullptr && value[0] != 0)
 			found = names[i];
 		(void)unsetenv(names[i]);
 	}

@@ -35,7 +35,7 @@ struct cibprograms_call {
 	uint32_t grace_ms;
 };
 
-/* The texts are never NULL. If the program could not be started, `errors` has the reason. */
+/* The texts are never nullptr. If the program could not be started, `errors` has the reason. */
 struct cibprograms_result {
 	int code; /* as child_run() */
 	char *output, *errors;
@@ -47,12 +47,13 @@ void cibprograms_free(struct cibprograms_result *r);
 /* Run a program for its exit status alone. returns: as child_run(). */
 int cibprograms_try(const struct cibprograms_call *call);
 /* Run a program that prints XML.
- * returns: the root element, for cibxml_free(); NULL if it has failed or printed something else. */
+ * returns: the root element, for cibxml_free(); nullptr if it has failed or printed something
+ * else. */
 xmlNode *cibprograms_read(const struct cibprograms_call *call);
 const char *cibprograms_name(enum cibprogram program);
 
 /* Remove the environment variables that lead Pacemaker's programs and libraries away from the live
- * CIB. Call this before any use of Pacemaker. returns: the name of one that was set, or NULL. */
+ * CIB. Call this before any use of Pacemaker. returns: the name of one that was set, or nullptr. */
 const char *cibprograms_clear(void);
 
 #endif

@@ -17,10 +17,10 @@ static const struct {
 /* Each DC writes its feature set into the CIB, and no older node can join it. */
 static const char *cibproperty_preferred_name(const xmlNode *configuration, const char *name)
 {
-	const xmlNode *cib = configuration != NULL ? configuration->parent : NULL;
+	const xmlNode *cib = configuration != nullptr ? configuration->parent : nullptr;
 	const char *features = cibxml_attribute(cib, "crm_feature_set");
 
-	for (size_t i = 0; i < ARRAY_SIZE(cibproperty_renamed) && features != NULL; i++)
+	for (size_t i = 0; i < ARRAY_SIZE(cibproperty_renamed) && features != nullptr; i++)
 		if (strcmp(name, cibproperty_renamed[i].old_name) == 0 &&
 		    strverscmp(features, cibproperty_renamed[i].since) >= 0)
 			return cibproperty_renamed[i].new_name;
@@ -35,10 +35,10 @@ struct cibproperty cibproperty_get(xmlHashTable *ids, const xmlNode *configurati
 	struct cibproperty old = { .name = name };
 
 	preferred.value = cibxml_setting(ids, all, SET, preferred.name, &preferred.xml_id);
-	if (preferred.value != NULL)
+	if (preferred.value != nullptr)
 		return preferred;
 	old.value = cibxml_setting(ids, all, SET, old.name, &old.xml_id);
-	if (old.value != NULL || cibxml_property(all, SET, old.name) != NULL)
+	if (old.value != nullptr || cibxml_property(all, SET, old.name) != nullptr)
 		return old;
 	return preferred;
 }

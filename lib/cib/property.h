@@ -7,8 +7,8 @@
 
 struct cibproperty {
 	const char *name;   /* that this cluster's Pacemaker reads, also if it is not set */
-	const char *value;  /* NULL if it is not set. Sets with a rule are skipped */
-	const char *xml_id; /* of its nvpair, or NULL */
+	const char *value;  /* nullptr if it is not set. Sets with a rule are skipped */
+	const char *xml_id; /* of its nvpair, or nullptr */
 };
 
 /* The value in force. in: name, the oldest name of any property. */

@@ -27,7 +27,7 @@ static bool is_pending(const xmlNode *history, enum role role)
 	return false;
 }
 
-/* in: state, or NULL. */
+/* in: state, or nullptr. */
 static void cibrunning_add_node(struct cibrunning *a, uint32_t host_id, const xmlNode *state)
 {
 	for (CIBXML_EACH(history, cibservices_histories(state), "lrm_resource")) {
@@ -43,7 +43,7 @@ static void cibrunning_add_node(struct cibrunning *a, uint32_t host_id, const xm
 			continue;
 		i.pending = is_pending(history, i.role);
 		longer = reallocarray(a->instance, a->count + 1, sizeof(i));
-		if (longer == NULL)
+		if (longer == nullptr)
 			abort();
 		a->instance = longer;
 		a->instance[a->count++] = i;

@@ -25,10 +25,10 @@ struct cibrunning {
 /* for (CIBRUNNING_EACH(i, a)) points i to each instance. */
 #define CIBRUNNING_EACH(i, a)                                                                      \
 	const struct cibinstance *i = (a)->instance;                                               \
-	(i) != NULL && (i) < (a)->instance + (a)->count;                                           \
+	(i) != nullptr && (i) < (a)->instance + (a)->count;                                        \
 	(i)++
 
-/* in: cib, or NULL. cibrunning_close() frees it. */
+/* in: cib, or nullptr. cibrunning_close() frees it. */
 void cibrunning_open(struct cibrunning *a, xmlNode *cib);
 /* Call this after a change of a->cib. */
 void cibrunning_reread(struct cibrunning *a);

@@ -10,7 +10,7 @@
 const char *cibservices_meta(const struct cibservices_cluster *c, const xmlNode *rsc,
 			     const char *name)
 {
-	return cibxml_meta(c->ids, c->configuration, rsc, name, NULL);
+	return cibxml_meta(c->ids, c->configuration, rsc, name, nullptr);
 }
 
 bool cibservices_is_set(const struct cibservices_cluster *c, const xmlNode *rsc, const char *name)
@@ -28,9 +28,9 @@ const xmlNode *cibservices_container(const xmlNode *bundle)
 {
 	const xmlNode *container = cibxml_child(bundle, "podman");
 
-	if (container == NULL)
+	if (container == nullptr)
 		container = cibxml_child(bundle, "docker");
-	return container != NULL ? container : cibxml_child(bundle, "rkt");
+	return container != nullptr ? container : cibxml_child(bundle, "rkt");
 }
 
 /* The service of a bundle is its primitive, or its container if it has no primitive. */
@@ -39,7 +39,7 @@ static enum role bundle_role(const struct cibservices_cluster *c, const xmlNode 
 	const xmlNode *container = cibservices_container(bundle);
 	const char *promoted = cibxml_attribute(container, "promoted-max");
 
-	if (cibvalue_number(promoted != NULL ? promoted : cibxml_attribute(container, "masters"),
+	if (cibvalue_number(promoted != nullptr ? promoted : cibxml_attribute(container, "masters"),
 			    0) > 0)
 		return ROLE_PROMOTED;
 	if (cibvalue_number(cibxml_attribute(container, "replicas"), 1) < c->node_count ||
@@ -53,7 +53,7 @@ bool cibservices_is_service(xmlHashTable *ids, const xmlNode *rsc)
 	const xmlNode *agent = cibxml_agent(ids, rsc);
 
 	if (cibxml_is(rsc, "bundle"))
-		return cibxml_child(rsc, "primitive") == NULL;
+		return cibxml_child(rsc, "primitive") == nullptr;
 	return cibxml_is(rsc, "primitive") && !cibxml_has(agent, "class", "stonith") &&
 	       !cibxml_has(agent, "provider", "qarb");
 }
@@ -96,7 +96,7 @@ static bool is_connection(const struct cibservices_cluster *c, const xmlNode *rs
 
 /* in: id, from the history. A clone instance may end in ":N", and the containers of a bundle are
  * called "BUNDLE-podman-N". out: guest, the name of the resource's guest node, or empty.
- * returns: the primitive or the bundle; NULL if it is not configured. */
+ * returns: the primitive or the bundle; nullptr if it is not configured. */
 const xmlNode *cibservices_resource(const struct cibservices_cluster *c, const char *id,
 				    char guest[CIBSERVICES_ID_SIZE])
 {
@@ -105,24 +105,24 @@ const xmlNode *cibservices_resource(const struct cibservices_cluster *c, const c
 	char *number, *kind;
 
 	guest[0] = 0;
-	if (id == NULL)
-		return NULL;
+	if (id == nullptr)
+		return nullptr;
 	(void)snprintf(name, sizeof(name), "%.*s", (int)strcspn(id, ":"), id);
 	rsc = cibxml_find(c->ids, name);
 	if (cibxml_is(rsc, "primitive")) {
 		const char *node = cibservices_meta(c, rsc, "remote-node");
 
-		(void)snprintf(guest, CIBSERVICES_ID_SIZE, "%s", node != NULL ? node : "");
+		(void)snprintf(guest, CIBSERVICES_ID_SIZE, "%s", node != nullptr ? node : "");
 		return rsc;
 	}
 	number = strrchr(name, '-');
-	kind = number == NULL ? NULL : memrchr(name, '-', (size_t)(number - name));
-	if (kind == NULL)
-		return NULL;
+	kind = number == nullptr ? nullptr : memrchr(name, '-', (size_t)(number - name));
+	if (kind == nullptr)
+		return nullptr;
 	*kind++ = *number++ = 0;
 	rsc = cibxml_find(c->ids, name);
 	if (!cibxml_is(rsc, "bundle") || !cibxml_is(cibservices_container(rsc), kind))
-		return NULL;
+		return nullptr;
 	(void)snprintf(guest, CIBSERVICES_ID_SIZE, "%.200s-%.20s", name, number);
 	return rsc;
 }
@@ -133,25 +133,25 @@ static const char *cibservices_on_fail(const struct cibservices_cluster *c, cons
 {
 	const xmlNode *owners[] = { rsc, cibxml_template(c->ids, rsc) };
 	long long interval_ms = cibvalue_number(cibxml_attribute(op, "interval"), 0);
-	const char *value = NULL;
+	const char *value = nullptr;
 
 	for (size_t i = 0; i < 2; i++) {
 		for (CIBXML_EACH(n, cibxml_resolve(c->ids, cibxml_child(owners[i], "operations")),
 				 "op")) {
-			if (value != NULL ||
+			if (value != nullptr ||
 			    !cibxml_has(n, "name", cibxml_attribute(op, "operation")) ||
 			    cibvalue_ms(cibxml_attribute(n, "interval")) != interval_ms)
 				continue;
 			value = cibxml_attribute(n, "on-fail");
-			if (value == NULL)
+			if (value == nullptr)
 				value = cibxml_setting(c->ids, n, "meta_attributes", "on-fail",
-						       NULL);
+						       nullptr);
 		}
 	}
-	if (value == NULL)
+	if (value == nullptr)
 		value = cibxml_setting(c->ids, cibxml_child(c->configuration, "op_defaults"),
-				       "meta_attributes", "on-fail", NULL);
-	return value != NULL ? value : "";
+				       "meta_attributes", "on-fail", nullptr);
+	return value != nullptr ? value : "";
 }
 
 /* ---- the history ---- */
@@ -171,9 +171,9 @@ static enum role cibservices_monitored(const xmlNode *op, long long rc)
 	/* A probe has no expected result. */
 	if (cibxml_has(op, "interval", "0"))
 		return role;
-	for (int i = 0; i < 2 && key != NULL; i++) {
+	for (int i = 0; i < 2 && key != nullptr; i++) {
 		key = strchr(key, ':');
-		key = key == NULL ? NULL : key + 1;
+		key = key == nullptr ? nullptr : key + 1;
 	}
 	return rc == cibvalue_number(key, rc) ? role : ROLE_FAILED;
 }
@@ -192,7 +192,7 @@ static enum role role_after(const xmlNode *op)
 	if (cibxml_has(op, "operation", "monitor"))
 		return pending ? ROLE_UNKNOWN : cibservices_monitored(op, rc);
 	/* graph.c records a simulated promotion as an asynchronous monitor. */
-	if (cibvalue_after(cibxml_id(op), CIBSERVICES_SIMULATED) != NULL && rc == OCF_PROMOTED)
+	if (cibvalue_after(cibxml_id(op), CIBSERVICES_SIMULATED) != nullptr && rc == OCF_PROMOTED)
 		return ROLE_PROMOTED;
 	if (!pending && rc != OCF_OK)
 		return ROLE_FAILED;
@@ -240,14 +240,14 @@ const xmlNode *cibservices_histories(const xmlNode *state)
 
 /* ---- remote and guest nodes ---- */
 
-/* The first child of parent with this element name and this value of an attribute, or NULL. */
+/* The first child of parent with this element name and this value of an attribute, or nullptr. */
 xmlNode *cibservices_child_with(const xmlNode *parent, const char *element, const char *attribute,
 				const char *value)
 {
 	for (CIBXML_EACH(n, parent, element))
 		if (cibxml_has(n, attribute, value))
 			return n;
-	return NULL;
+	return nullptr;
 }
 
 /* The history of a guest stays as it was when its connection failed. The connection has the
@@ -259,14 +259,15 @@ static bool guest_is_connected(const struct cibservices_cluster *c, const char *
 								"lrm_resource", "id", guest);
 		bool failed = false;
 
-		if (cibservices_role(c, NULL, history, &failed) == ROLE_STARTED)
+		if (cibservices_role(c, nullptr, history, &failed) == ROLE_STARTED)
 			return true;
 	}
 	return false;
 }
 
 /* in: history, of one resource on one node.
- * returns: the node_state of the remote or guest node that this resource keeps online, or NULL. */
+ * returns: the node_state of the remote or guest node that this resource keeps online, or
+ * nullptr. */
 const xmlNode *cibservices_attached(const struct cibservices_cluster *c, const xmlNode *history)
 {
 	char guest[CIBSERVICES_ID_SIZE];
@@ -274,11 +275,11 @@ const xmlNode *cibservices_attached(const struct cibservices_cluster *c, const x
 	bool remote = is_connection(c, rsc), failed = false;
 
 	if (!remote && guest[0] == 0)
-		return NULL;
+		return nullptr;
 	if (cibservices_role(c, rsc, history, &failed) != ROLE_STARTED)
-		return NULL;
+		return nullptr;
 	if (!remote && !guest_is_connected(c, guest))
-		return NULL;
+		return nullptr;
 	return cibservices_child_with(c->status, "node_state", "uname",
 				      remote ? cibxml_id(rsc) : guest);
 }
@@ -289,14 +290,14 @@ const xmlNode *cibservices_attached(const struct cibservices_cluster *c, const x
  * in: owner, the parent of the sets of attributes. */
 xmlNode *cibservices_score_in(const xmlNode *owner, const char *id)
 {
-	for (xmlNode *n = cibxml_walk(owner, owner); n != NULL; n = cibxml_walk(owner, n)) {
+	for (xmlNode *n = cibxml_walk(owner, owner); n != nullptr; n = cibxml_walk(owner, n)) {
 		const char *rsc = cibvalue_after(cibxml_attribute(n, "name"), "master-");
 		const char *rest = cibvalue_after(rsc, id);
 
-		if (rest != NULL && (rest[0] == 0 || rest[0] == ':'))
+		if (rest != nullptr && (rest[0] == 0 || rest[0] == ':'))
 			return n;
 	}
-	return NULL;
+	return nullptr;
 }
 
 /* returns: the promotion score of a node, or -1 if it has none. A transient attribute overrides a
@@ -308,9 +309,9 @@ int cibservices_score(const struct cibservices_cluster *c, const xmlNode *state,
 	const xmlNode *transient = cibxml_child(state, "transient_attributes");
 	const char *score = cibxml_attribute(cibservices_score_in(transient, id), "value");
 
-	if (score == NULL)
+	if (score == nullptr)
 		score = cibxml_attribute(cibservices_score_in(node, id), "value");
-	return score != NULL ? cibvalue_score(score) : -1;
+	return score != nullptr ? cibvalue_score(score) : -1;
 }
 
 /* May the primitive be promoted on this cluster node, or on one of its remote or guest nodes? */
@@ -340,5 +341,5 @@ void cibservices_open(struct cibservices_cluster *c, const xmlNode *cib)
 
 void cibservices_close(struct cibservices_cluster *c)
 {
-	xmlHashFree(c->ids, NULL);
+	xmlHashFree(c->ids, nullptr);
 }

@@ -33,7 +33,7 @@ const char *cibservices_meta(const struct cibservices_cluster *c, const xmlNode 
 			     const char *name);
 const xmlNode *cibservices_container(const xmlNode *bundle);
 /* A service is a primitive, or a bundle without one. Fence devices and qarb's own agents are none.
- * in: rsc, any element or NULL. */
+ * in: rsc, any element or nullptr. */
 bool cibservices_is_service(xmlHashTable *ids, const xmlNode *rsc);
 /* returns: the role in which a service is missing on some nodes, so that it matters which node is
  * lost. ROLE_UNKNOWN for a clone that runs everywhere, and for any element that is no service. */

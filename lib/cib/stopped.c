@@ -30,7 +30,7 @@ static void cibstopped_switch_on(xmlNode *cib)
 	static const char *const limits[] = { "clone-max", "promoted-max", "master-max" };
 	const xmlNode *all = cibxml_child(cib, "configuration");
 
-	for (xmlNode *n = cibxml_walk(all, all); n != NULL; n = cibxml_walk(all, n)) {
+	for (xmlNode *n = cibxml_walk(all, all); n != nullptr; n = cibxml_walk(all, n)) {
 		if (cibxml_has(n, "name", "target-role"))
 			cibxml_set(n, "value", "Started");
 		for (size_t i = 0; i < ARRAY_SIZE(limits); i++)
@@ -74,7 +74,7 @@ static struct cibobstacle cibstopped_bisect(struct cibloss_cluster *l, const xml
 	struct cibobstacle found;
 	uint32_t too_few = 0, enough = count_obstacles(l, UINT32_MAX, &found);
 
-	while (enough - too_few > 1 && l->failure == NULL) {
+	while (enough - too_few > 1 && l->failure == nullptr) {
 		uint32_t middle = (too_few + enough) / 2;
 		struct cibrunning after;
 
@@ -85,7 +85,7 @@ static struct cibobstacle cibstopped_bisect(struct cibloss_cluster *l, const xml
 			enough = middle;
 		cibrunning_close(&after);
 	}
-	if (l->failure != NULL)
+	if (l->failure != nullptr)
 		return (struct cibobstacle){ .kind = OBSTACLE_UNKNOWN };
 	(void)count_obstacles(l, enough, &found);
 	return found;
@@ -96,11 +96,11 @@ static struct cibobstacle cibstopped_bisect(struct cibloss_cluster *l, const xml
 static bool is_intended(struct cibloss_cluster *l, struct trials *t, const xmlNode *rsc,
 			enum role role)
 {
-	if (t->freed.cib == NULL)
+	if (t->freed.cib == nullptr)
 		cibstopped_simulate(l, UINT32_MAX, false, &t->freed);
 	if (cibrunning_count(&t->freed, rsc, role) != 0)
 		return false;
-	if (t->switched_on.cib == NULL)
+	if (t->switched_on.cib == nullptr)
 		cibstopped_simulate(l, UINT32_MAX, true, &t->switched_on);
 	return cibrunning_count(&t->switched_on, rsc, role) != 0;
 }
@@ -134,7 +134,7 @@ static void cibstopped_add(struct cibstopped *d, const struct cibrunning *live, 
 {
 	struct cibstopped_resource *r = reallocarray(d->resource, d->count + 1, sizeof(*r));
 
-	if (r == NULL)
+	if (r == nullptr)
 		abort();
 	d->resource = r;
 	r += d->count++;
@@ -155,7 +155,7 @@ static void cibstopped_check(struct cibloss_cluster *l, struct trials *t, const 
 		cibstopped_add(d, &l->live, rsc, CIBSTOPPED_STARTING);
 	else if (failed_everywhere(&l->live, rsc))
 		cibstopped_add(d, &l->live, rsc, CIBSTOPPED_FAILED);
-	else if (l->failure != NULL || !is_intended(l, t, rsc, role))
+	else if (l->failure != nullptr || !is_intended(l, t, rsc, role))
 		cibstopped_add(d, &l->live, rsc, CIBSTOPPED_STOPPED);
 }
 
@@ -164,7 +164,7 @@ static void cibstopped_check_all(struct cibloss_cluster *l, struct trials *t, en
 {
 	const xmlNode *resources = cibxml_child(l->live.c.configuration, "resources");
 
-	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
+	for (const xmlNode *n = resources; n != nullptr; n = cibxml_walk(resources, n)) {
 		bool listed = cibservices_is_service(l->live.c.ids, n);
 		/* The lists of instances leave out qarb's own agents, so only a failed start shows.
 		 */
@@ -209,8 +209,8 @@ static bool awaits_scores(const struct cibloss_cluster *l, const struct cibstopp
 
 struct cibstopped cibstopped_find(struct cibloss_cluster *l)
 {
-	struct cibstopped d = { 0 };
-	struct trials t = { 0 };
+	struct cibstopped d = {};
+	struct trials t = {};
 
 	cibstopped_check_all(l, &t, ROLE_PROMOTED, &d);
 	cibstopped_check_all(l, &t, ROLE_STARTED, &d);

@@ -78,7 +78,8 @@ static void cibweight_note_roles(struct cibweight_scale *s, const xmlNode *state
 		char guest[CIBSERVICES_ID_SIZE];
 		const xmlNode *rsc = cibservices_resource(s->c, cibxml_id(history), guest);
 		bool failed = false;
-		enum role needed = rsc != NULL ? cibservices_service_role(s->c, rsc) : ROLE_UNKNOWN;
+		enum role needed = rsc != nullptr ? cibservices_service_role(s->c, rsc)
+						  : ROLE_UNKNOWN;
 		int priority;
 
 		if (needed != ROLE_PROMOTED ||
@@ -143,7 +144,7 @@ static void cibweight_weigh(const struct cibweight_scale *s, const xmlNode *host
 		load->divisor = cibweight_gcd(load->divisor, max_u32(priority, 1));
 	if (needed == ROLE_PROMOTED && cibweight_is_irreplaceable(s->c, host, cibxml_id(rsc)))
 		cibweight_add_weight(load, CIBWEIGHT_IRREPLACEABLE);
-	if (needed == ROLE_PROMOTED && cibscore_data_source(s->c, host, rsc) != NULL)
+	if (needed == ROLE_PROMOTED && cibscore_data_source(s->c, host, rsc) != nullptr)
 		load->borrows_data = true;
 }
 
@@ -155,8 +156,8 @@ static void cibweight_add(const struct cibweight_scale *s, const xmlNode *host,
 {
 	char guest[CIBSERVICES_ID_SIZE];
 	const xmlNode *rsc = cibservices_resource(s->c, cibxml_id(history), guest);
-	enum role role = rsc == NULL ? ROLE_STOPPED
-				     : cibservices_role(s->c, rsc, history, &load->failed);
+	enum role role = rsc == nullptr ? ROLE_STOPPED
+					: cibservices_role(s->c, rsc, history, &load->failed);
 	enum role needed;
 
 	if (role != ROLE_STARTED && role != ROLE_PROMOTED)
@@ -192,9 +193,9 @@ static void cibweight_add_attached(const struct cibweight_scale *s, const xmlNod
 
 struct cibweight_load cibweight_of_node(const struct cibweight_scale *s, const xmlNode *state)
 {
-	struct cibweight_load load = { 0 };
+	struct cibweight_load load = {};
 
-	if (state != NULL && state == s->tie_winner)
+	if (state != nullptr && state == s->tie_winner)
 		load.weight = 1;
 	for (CIBXML_EACH(history, cibservices_histories(state), "lrm_resource")) {
 		load.probed = true;
@@ -216,7 +217,7 @@ struct cibweight_load cibweight_of_node(const struct cibweight_scale *s, const x
  */
 static void cibweight_break_ties(struct cibweight_scale *s)
 {
-	const xmlNode *pair[2] = { NULL, NULL };
+	const xmlNode *pair[2] = { nullptr, nullptr };
 	struct cibweight_load of[2] = { { .weight = 0 } };
 	uint32_t busy = 0, weightless = 0, divisor = 0;
 
@@ -248,7 +249,7 @@ struct cibweight_scale cibweight_scale_of(const struct cibservices_cluster *c)
 	const xmlNode *resources = cibxml_child(c->configuration, "resources");
 	struct cibweight_scale s = { .c = c };
 
-	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
+	for (const xmlNode *n = resources; n != nullptr; n = cibxml_walk(resources, n)) {
 		enum role role = cibservices_service_role(c, n);
 
 		if (role == ROLE_UNKNOWN)

@@ -12,7 +12,7 @@ struct cibweight_scale {
 	int started_priority_sum;  /* of all instances of the other services */
 	bool priorities;	   /* a service has a positive priority */
 	bool all_count;		   /* a service without a priority weighs 1 all the same */
-	const xmlNode *tie_winner; /* the node_state that weighs 1 more, or NULL */
+	const xmlNode *tie_winner; /* the node_state that weighs 1 more, or nullptr */
 	bool unmanaged;		   /* some service would keep running if Pacemaker stopped */
 };
 
@@ -33,7 +33,7 @@ struct cibweight_scale cibweight_scale_of(const struct cibservices_cluster *c);
 /* in: rsc, any element. returns: its weight when it runs; -1 if it is not a service. A promoted
  * role weighs more while another node may not be promoted: only cibweight_of_node() knows that. */
 int cibweight_of_service(const struct cibweight_scale *s, const xmlNode *rsc);
-/* in: state, the node's <node_state>, or NULL. */
+/* in: state, the node's <node_state>, or nullptr. */
 struct cibweight_load cibweight_of_node(const struct cibweight_scale *s, const xmlNode *state);
 
 #endif

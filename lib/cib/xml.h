@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Finds elements and values in the XML of a CIB. Any element argument may be NULL. Results point
- * into the document, and are NULL if nothing is found.
+ * Finds elements and values in the XML of a CIB. Any element argument may be nullptr. Results point
+ * into the document, and are nullptr if nothing is found.
  */
 #ifndef QARB_CIB_XML_H
 #define QARB_CIB_XML_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -32,11 +31,11 @@ xmlNode *cibxml_walk(const xmlNode *root, const xmlNode *n);
 /* for (CIBXML_EACH(n, parent, name)) iterates over the children with this name. */
 #define CIBXML_EACH(n, parent, name)                                                               \
 	xmlNode *n = cibxml_child(parent, name);                                                   \
-	(n) != NULL;                                                                               \
+	(n) != nullptr;                                                                            \
 	(n) = cibxml_next(n)
 
-/* Index the elements by id. Free the result with xmlHashFree(). It is NULL if there is no memory,
- * and lookups then find nothing. */
+/* Index the elements by id. Free the result with xmlHashFree(). It is nullptr if there is no
+ * memory, and lookups then find nothing. */
 xmlHashTable *cibxml_index(const xmlNode *configuration);
 xmlNode *cibxml_find(xmlHashTable *ids, const char *id);
 /* returns: the element that the id-ref of n names, or else n. */
@@ -65,14 +64,15 @@ enum {
 		       XML_PARSE_NOWARNING
 };
 
-/* Read a file. returns: its root element, to be freed with cibxml_free(); NULL if it is not XML. */
+/* Read a file. returns: its root element, to be freed with cibxml_free(); nullptr if it is not
+ * XML. */
 xmlNode *cibxml_read(const char *path);
 /* The same for a text, and for a copy of a document. */
 xmlNode *cibxml_parse(const char *text);
 xmlNode *cibxml_copy(const xmlNode *root);
 void cibxml_free(xmlNode *root);
 
-/* Append an element. in: id, or NULL. */
+/* Append an element. in: id, or nullptr. */
 xmlNode *cibxml_add(xmlNode *parent, const char *name, const char *id);
 void cibxml_set(xmlNode *n, const char *name, const char *value);
 void cibxml_remove(xmlNode *n);
@@ -82,24 +82,24 @@ void cibxml_remove(xmlNode *n);
 
 enum { CIBVALUE_INFINITY = 1000000 }; /* Pacemaker's score INFINITY */
 
-/* Compare a keyword, such as a role, without regard to case. text may be NULL. */
+/* Compare a keyword, such as a role, without regard to case. text may be nullptr. */
 static inline bool cibvalue_is(const char *text, const char *word)
 {
-	return text != NULL && strcasecmp(text, word) == 0;
+	return text != nullptr && strcasecmp(text, word) == 0;
 }
 
-/* in: text, or NULL; pattern, an extended regular expression. An invalid one matches nothing. */
+/* in: text, or nullptr; pattern, an extended regular expression. An invalid one matches nothing. */
 bool cibvalue_matches(const char *text, const char *pattern);
 
-/* returns: what follows a prefix, or NULL if text is NULL or begins otherwise. */
+/* returns: what follows a prefix, or nullptr if text is nullptr or begins otherwise. */
 static inline const char *cibvalue_after(const char *text, const char *prefix)
 {
-	if (text == NULL || strncmp(text, prefix, strlen(prefix)) != 0)
-		return NULL;
+	if (text == nullptr || strncmp(text, prefix, strlen(prefix)) != 0)
+		return nullptr;
 	return text + strlen(prefix);
 }
 
-/* returns: 1 for true, 0 for false, -1 for NULL or any other text, where the default applies. */
+/* returns: 1 for true, 0 for false, -1 for nullptr or any other text, where the default applies. */
 static inline int cibvalue_truth(const char *text)
 {
 	static const char *const words[2][5] = {
@@ -107,7 +107,7 @@ static inline int cibvalue_truth(const char *text)
 		{ "true", "on", "yes", "y", "1" },
 	};
 
-	for (int truth = 0; truth < 2 && text != NULL; truth++)
+	for (int truth = 0; truth < 2 && text != nullptr; truth++)
 		for (size_t i = 0; i < ARRAY_SIZE(words[0]); i++)
 			if (strcasecmp(text, words[truth][i]) == 0)
 				return truth;
@@ -116,21 +116,21 @@ static inline int cibvalue_truth(const char *text)
 
 static inline long long cibvalue_number(const char *text, long long if_null)
 {
-	return text == NULL ? if_null : strtoll(text, NULL, 10);
+	return text == nullptr ? if_null : strtoll(text, nullptr, 10);
 }
 
-/* returns: the score, limited to +-CIBVALUE_INFINITY; 0 if text is NULL or not a number. */
+/* returns: the score, limited to +-CIBVALUE_INFINITY; 0 if text is nullptr or not a number. */
 static inline int cibvalue_score(const char *text)
 {
 	long long score;
 
-	if (text == NULL)
+	if (text == nullptr)
 		return 0;
 	if (strcmp(text, "INFINITY") == 0 || strcmp(text, "+INFINITY") == 0)
 		return CIBVALUE_INFINITY;
 	if (strcmp(text, "-INFINITY") == 0)
 		return -CIBVALUE_INFINITY;
-	score = strtoll(text, NULL, 10);
+	score = strtoll(text, nullptr, 10);
 	if (score > CIBVALUE_INFINITY)
 		return CIBVALUE_INFINITY;
 	return score < -CIBVALUE_INFINITY ? -CIBVALUE_INFINITY : (int)score;
@@ -140,11 +140,11 @@ static inline int cibvalue_score(const char *text)
  * write the time when the node joined, or 0. */
 static inline bool cibvalue_online(const char *text)
 {
-	return text != NULL && (strcmp(text, "online") == 0 || strtoll(text, NULL, 10) > 0);
+	return text != nullptr && (strcmp(text, "online") == 0 || strtoll(text, nullptr, 10) > 0);
 }
 
 /* Parse a duration such as "20", "20s", "1.5 min" or "500ms". Like Pacemaker, ignore decimals and
- * the rest of the unit. returns: milliseconds; -1 if text is NULL or not a duration. */
+ * the rest of the unit. returns: milliseconds; -1 if text is nullptr or not a duration. */
 static inline long long cibvalue_ms(const char *text)
 {
 	static const char blanks[] = " \t\n\v\f\r";
@@ -159,12 +159,12 @@ static inline long long cibvalue_ms(const char *text)
 	const char *unit;
 	long long count;
 
-	if (text == NULL)
+	if (text == nullptr)
 		return -1;
 	text += strspn(text, blanks);
 	if (text[0] < '0' || text[0] > '9')
 		return -1;
-	count = strtoll(text, NULL, 10);
+	count = strtoll(text, nullptr, 10);
 	unit = text + strspn(text, "0123456789.");
 	unit += strspn(unit, blanks);
 	if (unit[0] == 0)

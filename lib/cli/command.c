@@ -43,7 +43,7 @@ int command_refuse(int exit_code, const char *format, ...)
 			COMMAND_END_SIZE + 1);
 	}
 	utf8_make_printable(text);
-	if (command_source != NULL)
+	if (command_source != nullptr)
 		(void)fprintf(stderr, "%s: %s: %s\n", command_program, command_source, text);
 	else
 		(void)fprintf(stderr, "%s: %s\n", command_program, text);
@@ -68,22 +68,22 @@ static int command_version(void)
 /* returns: COMMAND_GO_ON, or the exit code if the value is invalid. */
 static int command_set_value(const struct command_option *o, const char *value)
 {
-	static const char *const forms[] = { "text", "json", "xml", "prometheus", "env", NULL };
-	const char *const *words = o->words != NULL ? o->words : forms;
+	static const char *const forms[] = { "text", "json", "xml", "prometheus", "env", nullptr };
+	const char *const *words = o->words != nullptr ? o->words : forms;
 
-	if (o->flag != NULL)
+	if (o->flag != nullptr)
 		*o->flag = true;
-	if (value == NULL)
+	if (value == nullptr)
 		return COMMAND_GO_ON;
-	if (o->text != NULL) {
+	if (o->text != nullptr) {
 		*o->text = value;
-	} else if (o->list != NULL) {
+	} else if (o->list != nullptr) {
 		if (o->list->count == o->most)
 			return command_refuse(COMMAND_USAGE,
 					      "--%s=%s: at most %" PRIu64 " values are allowed",
 					      o->name, value, o->most);
 		o->list->value[o->list->count++] = value;
-	} else if (o->number != NULL) {
+	} else if (o->number != nullptr) {
 		if (!number_read(value, o->most, o->number) || *o->number < o->least)
 			return command_refuse(COMMAND_USAGE,
 					      "--%s=%s: must be from %" PRIu64 " to %" PRIu64,
@@ -91,12 +91,12 @@ static int command_set_value(const struct command_option *o, const char *value)
 	} else {
 		int i = 0;
 
-		while (words[i] != NULL && strcmp(value, words[i]) != 0)
+		while (words[i] != nullptr && strcmp(value, words[i]) != 0)
 			i++;
-		if (words[i] == NULL || strstr(o->allowed, value) == NULL)
+		if (words[i] == nullptr || strstr(o->allowed, value) == nullptr)
 			return command_refuse(COMMAND_USAGE, "--%s=%s: must be %s", o->name, value,
 					      o->allowed);
-		if (o->word != NULL)
+		if (o->word != nullptr)
 			*o->word = i;
 		else
 			*o->form = (enum command_form)i;
@@ -109,20 +109,20 @@ static void command_describe(const struct command_option *o, struct option *long
 {
 	*letters++ = ':'; /* distinguish a missing value from an unknown option */
 	*letters++ = 'h';
-	for (int i = 0; o != NULL && o->name != NULL; o++, i++) {
-		int valued = o->flag == NULL ? required_argument : no_argument;
+	for (int i = 0; o != nullptr && o->name != nullptr; o++, i++) {
+		int valued = o->flag == nullptr ? required_argument : no_argument;
 
 		CHECK(i < COMMAND_OPTIONS_MAX);
-		if (o->flag != NULL && o->number != NULL)
+		if (o->flag != nullptr && o->number != nullptr)
 			valued = optional_argument;
-		*longs++ = (struct option){ o->name, valued, NULL, COMMAND_FIRST + i };
+		*longs++ = (struct option){ o->name, valued, nullptr, COMMAND_FIRST + i };
 		if (o->letter != 0)
 			*letters++ = o->letter;
 		if (o->letter != 0 && valued == required_argument)
 			*letters++ = ':';
 	}
-	*longs++ = (struct option){ "help", no_argument, NULL, 'h' };
-	*longs = (struct option){ 0 };
+	*longs++ = (struct option){ "help", no_argument, nullptr, 'h' };
+	*longs = (struct option){};
 	*letters = 0;
 }
 
@@ -134,7 +134,7 @@ static const char *command_negative(int argc, char **argv)
 		    argv[i][1 + strspn(argv[i] + 1, "0123456789")] == 0)
 			return argv[i];
 	}
-	return NULL;
+	return nullptr;
 }
 
 /* in: code, the result of getopt_long() for the argument `word`. */
@@ -143,7 +143,7 @@ static int command_option(const struct command_line *c, int code, const char *wo
 	const char letter[] = { '-', (char)optopt, 0 };
 	const struct command_option *o = c->options;
 
-	if (code == ':' || code == '?' || o == NULL) {
+	if (code == ':' || code == '?' || o == nullptr) {
 		if (optopt > 0 && optopt < COMMAND_FIRST)
 			word = letter;
 		if (code == ':' || optopt >= COMMAND_FIRST)
@@ -171,13 +171,13 @@ int command_read(const struct command_line *c, int *argc, char ***argv)
 	int exit_code = COMMAND_GO_ON;
 	int code;
 
-	if (negative != NULL)
+	if (negative != nullptr)
 		return command_refuse(COMMAND_USAGE, "%s: a number must not be negative", negative);
 	command_describe(c->options, longs, letters);
 	optind = 0;
 	opterr = 0;
 	while (exit_code == COMMAND_GO_ON &&
-	       (code = getopt_long(*argc, *argv, letters, longs, NULL)) != -1) {
+	       (code = getopt_long(*argc, *argv, letters, longs, nullptr)) != -1) {
 		if (code == 'h') {
 			(void)fputs(c->help, stdout);
 			return COMMAND_DONE;
@@ -199,7 +199,7 @@ int command_read(const struct command_line *c, int *argc, char ***argv)
 static int command_run(const struct command_choice *choices, const char *group, int argc,
 		       char **argv)
 {
-	for (; choices->name != NULL; choices++)
+	for (; choices->name != nullptr; choices++)
 		if (strcmp(argv[0], choices->name) == 0)
 			return choices->run(argc, argv);
 	return command_misused(group, "unknown command '", argv[0], "'");
@@ -222,7 +222,7 @@ int command_choose(const struct command_choice *choices, const char *group, cons
 	if (strcmp(argv[1], "help") == 0 && argc > 2 && !command_is_help(argv[2])) {
 		char option[] = "--help";
 
-		return command_run(choices, group, 2, (char *[]){ argv[2], option, NULL });
+		return command_run(choices, group, 2, (char *[]){ argv[2], option, nullptr });
 	}
 	if (command_is_help(argv[1])) {
 		(void)fputs(help, stdout);
@@ -235,7 +235,7 @@ int command_choose(const struct command_choice *choices, const char *group, cons
 
 const char *command_word(const char *const *words, size_t count, uint32_t value)
 {
-	return value < count && words[value] != NULL ? words[value] : "?";
+	return value < count && words[value] != nullptr ? words[value] : "?";
 }
 
 int command_end(int exit_code)

@@ -8,7 +8,6 @@
 #ifndef QARB_CLI_COMMAND_H
 #define QARB_CLI_COMMAND_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 
@@ -36,7 +35,7 @@ struct command_list {
 };
 
 struct command_option {
-	const char *name; /* without its dashes; NULL ends a table */
+	const char *name; /* without its dashes; nullptr ends a table */
 	char letter;	  /* the short option, or 0 */
 	/* One of these pointers is set, and receives the value. If flag is set in addition to
 	 * number, the value may be left out. Such an option has no letter. */
@@ -45,7 +44,7 @@ struct command_option {
 	struct command_list *list; /* up to `most` values */
 	uint64_t *number;	   /* from `least` to `most` */
 	enum command_form *form;   /* one of the formats that `allowed` lists */
-	int *word;		   /* the index in `words`, which ends with NULL */
+	int *word;		   /* the index in `words`, which ends with nullptr */
 	uint64_t least;
 	uint64_t most;
 	const char *const *words;
@@ -56,7 +55,7 @@ struct command_option {
 struct command_line {
 	const char *name; /* of the subcommand; "" if the program has none */
 	const char *help;
-	const struct command_option *options; /* may be NULL */
+	const struct command_option *options; /* may be nullptr */
 	/* The minimum and maximum number of arguments. */
 	int least;
 	int most;
@@ -83,7 +82,7 @@ bool command_fill_stdfds(int flags);
 int command_read(const struct command_line *c, int *argc, char ***argv);
 
 struct command_choice {
-	const char *name; /* NULL ends a table */
+	const char *name; /* nullptr ends a table */
 	int (*run)(int argc, char **argv);
 };
 
@@ -94,7 +93,8 @@ int command_choose(const struct command_choice *choices, const char *group, cons
 		   int argc, char **argv);
 
 /* Print an error.  returns: exit_code. */
-int command_refuse(int exit_code, const char *format, ...) __attribute__((format(printf, 2, 3)));
+[[gnu::format(printf, 2, 3)]]
+int command_refuse(int exit_code, const char *format, ...);
 /* Print a warning. The command goes on. The format must be a literal. */
 #define command_warn(...) ((void)command_refuse(COMMAND_DONE, "warning: " __VA_ARGS__))
 
@@ -108,7 +108,7 @@ const char *command_word(const char *const *words, size_t count, uint32_t value)
  * returns: the exit code of the program. */
 int command_end(int exit_code);
 /* End the program after command_end(). COMMAND_FAIL() first prints an error. */
-_Noreturn void command_exit(int exit_code);
+[[noreturn]] void command_exit(int exit_code);
 #define COMMAND_FAIL(exit_code, ...) command_exit(command_refuse(exit_code, __VA_ARGS__))
 
 #endif

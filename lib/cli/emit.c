@@ -12,7 +12,7 @@
 static bool emit_xml_allows(const char *text)
 {
 	if ((unsigned char)*text < 0x20)
-		return strchr("\t\n\r", *text) != NULL;
+		return strchr("\t\n\r", *text) != nullptr;
 	return strncmp(text, "\xef\xbf\xbe", 3) != 0 && strncmp(text, "\xef\xbf\xbf", 3) != 0;
 }
 
@@ -25,7 +25,7 @@ static void emit_quoted(const struct emit *e, const char *text)
 
 		if (length == 0 || (e->xml && !emit_xml_allows(text)))
 			(void)fputs(e->xml ? "&#xfffd;" : "\\ufffd", e->f);
-		else if (c < 0x20 || strchr(e->xml ? "&<>\"" : "\x7f", c) != NULL)
+		else if (c < 0x20 || strchr(e->xml ? "&<>\"" : "\x7f", c) != nullptr)
 			(void)fprintf(e->f, e->xml ? "&#%u;" : "\\u%04x", c);
 		else if (!e->xml && (c == '"' || c == '\\'))
 			(void)fprintf(e->f, "\\%c", c);
@@ -43,7 +43,7 @@ static void emit_json_key(struct emit *e, const char *key)
 		(void)fputs(e->fresh ? "\n" : ",\n", e->f);
 	(void)fprintf(e->f, "%*s", 2 * (int)e->depth, "");
 	e->fresh = false;
-	if (key != NULL && e->depth != 0 && !e->list[e->depth - 1]) {
+	if (key != nullptr && e->depth != 0 && !e->list[e->depth - 1]) {
 		emit_quoted(e, key);
 		(void)fputs(": ", e->f);
 	}
@@ -116,7 +116,7 @@ static void emit_open(struct emit *e, const char *name, bool list)
 void emit_begin(struct emit *e, enum command_form form, FILE *f, const char *command)
 {
 	*e = (struct emit){ .f = f, .xml = form == FORM_XML, .env = form == FORM_ENV };
-	if (command == NULL)
+	if (command == nullptr)
 		return;
 	if (e->xml)
 		(void)fputs("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n", f);

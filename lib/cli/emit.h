@@ -30,7 +30,7 @@ struct emit {
 };
 
 /* form is FORM_JSON, FORM_XML or FORM_ENV. With a command, this opens the top-level object and
- * writes api_version and the command. With NULL, the caller opens the top level. */
+ * writes api_version and the command. With nullptr, the caller opens the top level. */
 void emit_begin(struct emit *e, enum command_form form, FILE *f, const char *command);
 /* Close all open objects and lists. */
 void emit_end(struct emit *e);

@@ -3,16 +3,15 @@
 
 #include <inttypes.h>
 
-void field_put(struct emit *e, const char *key, struct field_value value, const char *about)
+void field_put(struct emit *e, const char *key, struct field_value value, const char *)
 {
 	char id[24];
 
-	(void)about;
 	if (value.type == FIELD_TYPE_ID) {
 		(void)snprintf(id, sizeof(id), "0x%" PRIx64, value.number);
 		value.text = id;
 	}
-	if (value.text != NULL && !value.null)
+	if (value.text != nullptr && !value.null)
 		emit_text(e, key, value.text);
 	else if (value.type == FIELD_TYPE_BOOL && !value.null)
 		emit_bool(e, key, value.number != 0);
@@ -20,9 +19,8 @@ void field_put(struct emit *e, const char *key, struct field_value value, const 
 		emit_optional(e, key, value.number, !value.null);
 }
 
-void field_open(struct emit *e, enum field_group group, const char *key, const char *about)
+void field_open(struct emit *e, enum field_group group, const char *key, const char *)
 {
-	(void)about;
 	(group == FIELD_LIST ? emit_list : emit_object)(e, key);
 }
 

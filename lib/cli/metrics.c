@@ -9,7 +9,7 @@
 void metrics_header(const char *name, const char *help)
 {
 	const char *end = strrchr(name, '_');
-	const char *type = end != NULL && strcmp(end, "_total") == 0 ? "counter" : "gauge";
+	const char *type = end != nullptr && strcmp(end, "_total") == 0 ? "counter" : "gauge";
 
 	(void)printf("# HELP qarb_%s %s\n# TYPE qarb_%s %s\n", name, help, name, type);
 }
@@ -36,9 +36,9 @@ static void print_label_value(const char *value)
 void metrics_sample(const char *name, const char *value, const char *const labels[])
 {
 	(void)printf("qarb_%s", name);
-	for (const char *const *label = labels; label != NULL && *label != NULL; label += 2) {
+	for (const char *const *label = labels; label != nullptr && *label != nullptr; label += 2) {
 		(void)printf("%c%s=", label == labels ? '{' : ',', label[0]);
 		print_label_value(label[1]);
 	}
-	(void)printf("%s %s\n", labels != NULL ? "}" : "", value);
+	(void)printf("%s %s\n", labels != nullptr ? "}" : "", value);
 }

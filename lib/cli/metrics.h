@@ -8,8 +8,8 @@ void metrics_header(const char *name, const char *help);
 
 /* METRICS_SAMPLE("up", "1", "node", name): the labels follow as pairs of name and value. */
 #define METRICS_SAMPLE(name, value, ...)                                                           \
-	metrics_sample(name, value, (const char *const[]){ __VA_ARGS__, NULL })
-/* in: labels, may be NULL. */
+	metrics_sample(name, value, (const char *const[]){ __VA_ARGS__, nullptr })
+/* in: labels, may be nullptr. */
 void metrics_sample(const char *name, const char *value, const char *const labels[]);
 
 #endif

@@ -21,7 +21,7 @@ static void keep(char *text)
 		size_t capacity = 2 * made.capacity + 64;
 		char **larger = reallocarray(made.text, capacity, sizeof(*larger));
 
-		if (larger == NULL)
+		if (larger == nullptr)
 			COMMAND_FAIL(COMMAND_FAILED, "out of memory");
 		made.text = larger;
 		made.capacity = capacity;

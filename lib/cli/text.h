@@ -11,7 +11,8 @@
 enum { TEXT_SENTENCE_SIZE = 1024 }; /* for a sentence in a struct */
 
 /* Format a text. It lasts until the command ends. */
-char *text_make(const char *format, ...) __attribute__((format(printf, 1, 2)));
+[[gnu::format(printf, 1, 2)]]
+char *text_make(const char *format, ...);
 /* A loop without an end takes a mark, and after each round frees the texts that were made since. */
 size_t text_mark(void);
 void text_release(size_t mark);

@@ -20,12 +20,12 @@ struct qb_ipcc_connection *flowprobe_open(void)
 	qb_ipcc_connection_t *probe;
 
 	if (peer_name_check("cmap") != RC_OK)
-		return NULL;
+		return nullptr;
 	probe = qb_ipcc_connect("cmap", 0);
-	if (probe == NULL || qb_ipcc_fc_enable_max_set(probe, 2) == 0)
+	if (probe == nullptr || qb_ipcc_fc_enable_max_set(probe, 2) == 0)
 		return probe;
 	qb_ipcc_disconnect(probe);
-	return NULL;
+	return nullptr;
 }
 
 void flowprobe_close(struct qb_ipcc_connection *probe)
@@ -37,7 +37,7 @@ bool flowprobe_is_held_back(struct qb_ipcc_connection *probe)
 {
 	const struct iovec too_large = { .iov_len = INT32_MAX };
 
-	if (probe == NULL || qb_ipcc_sendv_recv(probe, &too_large, 1, NULL, 0, 0) != -EAGAIN)
+	if (probe == nullptr || qb_ipcc_sendv_recv(probe, &too_large, 1, nullptr, 0, 0) != -EAGAIN)
 		return false;
 	/* A corosync that is killed leaves its flow control on. */
 	return qb_ipcc_is_connected(probe) != 0;

@@ -4,10 +4,8 @@
 #ifndef QARB_CLIENT_FLOWPROBE_H
 #define QARB_CLIENT_FLOWPROBE_H
 
-#include <stdbool.h>
-
 struct qb_ipcc_connection;
-/* returns: NULL if corosync cannot be reached. The other functions accept that. */
+/* returns: nullptr if corosync cannot be reached. The other functions accept that. */
 struct qb_ipcc_connection *flowprobe_open(void);
 void flowprobe_close(struct qb_ipcc_connection *probe);
 bool flowprobe_is_held_back(struct qb_ipcc_connection *probe);

@@ -19,8 +19,8 @@ enum ipc_connect_result {
 };
 
 /* size is that of the largest answer, including libqb's header. On IPC_CONNECT_DONE the caller
- * must disconnect *c. Otherwise *c is NULL. */
-RC_MUST_CHECK enum ipc_connect_result ipc_connect(size_t size, int wait_ms,
+ * must disconnect *c. Otherwise *c is nullptr. */
+[[nodiscard]] enum ipc_connect_result ipc_connect(size_t size, int wait_ms,
 						  struct qb_ipcc_connection **c);
 
 struct ipc_result {

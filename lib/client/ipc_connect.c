@@ -45,7 +45,7 @@ enum ipc_connect_result ipc_connect(size_t size, int wait_ms, struct qb_ipcc_con
 	int error;
 
 	*c = qb_ipcc_connect_async("qarb", size, &p.fd);
-	if (*c == NULL)
+	if (*c == nullptr)
 		return ipc_connect_why(errno);
 	if (!peer_trusted(p.fd))
 		stopped = IPC_CONNECT_UNTRUSTED;
@@ -53,19 +53,18 @@ enum ipc_connect_result ipc_connect(size_t size, int wait_ms, struct qb_ipcc_con
 		stopped = IPC_CONNECT_TIMEOUT;
 	if (stopped != IPC_CONNECT_DONE) {
 		ipc_connect_abandon(*c, p.fd);
-		*c = NULL;
+		*c = nullptr;
 		return stopped;
 	}
 	error = -qb_ipcc_connect_continue(*c); /* frees *c on failure */
 	if (error == 0)
 		return IPC_CONNECT_DONE;
-	*c = NULL;
+	*c = nullptr;
 	return ipc_connect_why(error);
 }
 #else
-static void ipc_connect_interrupt(int number)
+static void ipc_connect_interrupt(int)
 {
-	(void)number;
 }
 
 /* libqb before 2.0.5 can only connect and wait in one call. So check the listener before and after
@@ -80,25 +79,26 @@ enum ipc_connect_result ipc_connect(size_t size, int wait_ms, struct qb_ipcc_con
 	int fd = -1;
 	int error;
 
-	*c = NULL;
+	*c = nullptr;
 	if (rc == RC_AGAIN)
 		return IPC_CONNECT_TIMEOUT;
 	if (rc != RC_OK)
 		return rc == RC_REFUSED ? IPC_CONNECT_UNTRUSTED : IPC_CONNECT_NO_DAEMON;
-	(void)sigaction(SIGALRM, &(struct sigaction){ .sa_handler = ipc_connect_interrupt }, NULL);
+	(void)sigaction(SIGALRM, &(struct sigaction){ .sa_handler = ipc_connect_interrupt },
+			nullptr);
 	(void)sigemptyset(&alarm);
 	(void)sigaddset(&alarm, SIGALRM);
-	(void)sigprocmask(SIG_UNBLOCK, &alarm, NULL);
-	(void)setitimer(ITIMER_REAL, &limit, NULL);
+	(void)sigprocmask(SIG_UNBLOCK, &alarm, nullptr);
+	(void)setitimer(ITIMER_REAL, &limit, nullptr);
 	*c = qb_ipcc_connect("qarb", size);
 	error = errno;
-	(void)setitimer(ITIMER_REAL, &(struct itimerval){ 0 }, NULL);
-	if (*c == NULL)
+	(void)setitimer(ITIMER_REAL, &(struct itimerval){}, nullptr);
+	if (*c == nullptr)
 		return ipc_connect_why(error);
 	if (qb_ipcc_fd_get(*c, &fd) == 0 && peer_check(fd, "qarb") == RC_OK)
 		return IPC_CONNECT_DONE;
 	qb_ipcc_disconnect(*c);
-	*c = NULL;
+	*c = nullptr;
 	return IPC_CONNECT_UNTRUSTED;
 }
 #endif

@@ -16,11 +16,11 @@ static bool wake_ask(enum ipc_type type)
 	       wake_response.rc == RC_OK;
 }
 
-/* returns: NULL without an answer, or if a warning says that the status is stale. */
+/* returns: nullptr without an answer, or if a warning says that the status is stale. */
 static const struct arb_status *wake_status(void)
 {
 	return wake_ask(IPC_STATUS) && wake_response.text[0] == 0 ? &wake_response.status.arb
-								  : NULL;
+								  : nullptr;
 }
 
 static bool has_written_since(const struct arb_status *s, uint8_t slot, uint64_t since_ms)
@@ -48,7 +48,7 @@ static enum ipc_wake_result wake_for_echo(const struct arb_status *s, uint64_t u
 
 	if (!wake_ask(IPC_WAKE))
 		return IPC_WAKE_NEEDLESS;
-	while ((s = wake_status()) != NULL) {
+	while ((s = wake_status()) != nullptr) {
 		if (s->disk[0].beats != beats)
 			return IPC_WAKE_FRESH;
 		if (s->now_ms > asked_ms + s->policy.hold_ms + WAKE_STEP_MS ||
@@ -65,7 +65,7 @@ enum ipc_wake_result ipc_wake(uint32_t wait_ms)
 	uint64_t until_ms = clock_now_ms() + wait_ms;
 	uint64_t asked_ms, read_ms = 0;
 
-	if (s == NULL)
+	if (s == nullptr)
 		return IPC_WAKE_NO_ANSWER;
 	if (!policy_has_slots(&s->policy))
 		return wake_for_echo(s, until_ms);
@@ -74,7 +74,7 @@ enum ipc_wake_result ipc_wake(uint32_t wait_ms)
 		return IPC_WAKE_NEEDLESS;
 	asked_ms = s->now_ms;
 	/* Each request keeps the node awake for dead_ms more. */
-	while (wake_ask(IPC_WAKE) && (s = wake_status()) != NULL) {
+	while (wake_ask(IPC_WAKE) && (s = wake_status()) != nullptr) {
 		/* The first round may find a block that is as old as the rest. */
 		if (read_ms == 0 && s->round_age_ms != 0 && s->now_ms - s->round_age_ms >= asked_ms)
 			read_ms = s->now_ms;

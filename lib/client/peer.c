@@ -23,7 +23,7 @@ static enum rc peer_judge(int fd, int32_t *pid)
 
 bool peer_trusted(int fd)
 {
-	return peer_judge(fd, &(int32_t){ 0 }) == RC_OK;
+	return peer_judge(fd, &(int32_t){}) == RC_OK;
 }
 
 bool peer_has_group(int fd, gid_t wanted)

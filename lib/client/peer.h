@@ -7,31 +7,30 @@
 #ifndef QARB_CLIENT_PEER_H
 #define QARB_CLIENT_PEER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 
 #include "base/rc.h"
 
 /* A trusted listener runs as root or as the same user as this process. fd may be -1. */
-RC_MUST_CHECK bool peer_trusted(int fd);
+[[nodiscard]] bool peer_trusted(int fd);
 /* Was the process at the other end in this group when it connected? */
-RC_MUST_CHECK bool peer_has_group(int fd, gid_t wanted);
+[[nodiscard]] bool peer_has_group(int fd, gid_t wanted);
 /* Find the process that listens on a libqb service name. *pid is 0 if it is unknown.
  * returns: RC_OK: trusted | RC_REFUSED: another user | RC_NOTFOUND: no listener | RC_AGAIN. */
-RC_MUST_CHECK enum rc peer_find(const char *name, int32_t *pid);
+enum rc peer_find(const char *name, int32_t *pid);
 /* Call this before a library connects to the name. It also succeeds without a listener.
  * returns: RC_OK | RC_REFUSED | RC_AGAIN. */
-RC_MUST_CHECK enum rc peer_name_check(const char *name);
+enum rc peer_name_check(const char *name);
 /* Check the listener after a library has connected. fd is the descriptor that the library polls.
  * returns: RC_OK | RC_REFUSED | RC_AGAIN. */
-RC_MUST_CHECK enum rc peer_check(int fd, const char *name);
+enum rc peer_check(int fd, const char *name);
 
 /* Connect to corosync's configuration map (cmap), unless its listener is untrusted.
  * out: handle, a cmap_handle_t that the caller must finalize; set only on RC_OK.
  * out: error, the cs_error_t of a library call that failed, or CS_OK.
  * returns: RC_OK | RC_REFUSED: another user's process listens instead of corosync | RC_GONE:
  * no corosync answers. */
-RC_MUST_CHECK enum rc cmap_connect(uint64_t *handle, unsigned int *error);
+enum rc cmap_connect(uint64_t *handle, unsigned int *error);
 
 #endif

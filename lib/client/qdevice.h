@@ -3,8 +3,6 @@
 #ifndef QARB_CLIENT_QDEVICE_H
 #define QARB_CLIENT_QDEVICE_H
 
-#include <stdbool.h>
-
 #define QDEVICE_PROGRAM "corosync-qdevice"
 #define QDEVICE_NAME "Qdevice" /* of the device in votequorum */
 #define QDEVICE_DIR "/run/corosync-qdevice"

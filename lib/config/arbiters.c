@@ -106,13 +106,13 @@ static void config_take_key_file(struct config_parser *p, enum config_key_id id,
 
 	if (id == KEY_arbiter_key)
 		(void)snprintf(name, sizeof(name), QARB "arbiter.%s.key", a->name);
-	if (path != NULL && path[0] != '/')
+	if (path != nullptr && path[0] != '/')
 		config_problem(p->problems,
 			       "%s = (hidden): must be the path of a key file, and begin with /",
 			       name);
-	else if (path != NULL && !tls)
+	else if (path != nullptr && !tls)
 		config_complain(p, id, "must be removed: no key is used with tls = off");
-	else if (path != NULL)
+	else if (path != nullptr)
 		(void)snprintf(a->key, sizeof(a->key), "%s", path);
 }
 
@@ -146,21 +146,21 @@ static void config_take_witness(struct config_parser *p)
 	struct witness_address a = { .port = config_value(p, KEY_arbiter_port) };
 	const char *export = config_text(p, KEY_arbiter_export);
 	const char *host = config_text(p, KEY_arbiter_host);
-	const char *why = witnessaddr_add_hosts(&a, host != NULL ? host : "");
+	const char *why = witnessaddr_add_hosts(&a, host != nullptr ? host : "");
 
 	a.tls = config_value(p, KEY_arbiter_tls);
-	(void)snprintf(a.export, sizeof(a.export), "%s", export != NULL ? export : "");
-	for (uint32_t i = 0; why == NULL && i < a.host_count; i++) {
+	(void)snprintf(a.export, sizeof(a.export), "%s", export != nullptr ? export : "");
+	for (uint32_t i = 0; why == nullptr && i < a.host_count; i++) {
 		const char *colon = strchr(a.host[i], ':');
 
 		/* An IPv6 address has at least two colons. */
-		if (colon != NULL && colon == strrchr(a.host[i], ':'))
+		if (colon != nullptr && colon == strrchr(a.host[i], ':'))
 			why = "the port has a key of its own, 'port'";
 	}
-	if (export != NULL && !exportname_cluster_allowed(export))
+	if (export != nullptr && !exportname_cluster_allowed(export))
 		config_complain(p, KEY_arbiter_export, "must be a name of " LABEL_RULE,
 				NAME_SIZE - 1);
-	else if (why != NULL)
+	else if (why != nullptr)
 		config_complain(p, KEY_arbiter_host,
 				"must be names or addresses of one machine: %s", why);
 	else
@@ -178,13 +178,13 @@ static void config_take_flat_witness(struct config_parser *p, enum config_key_id
 
 	/* Any run of blanks and commas separates two hosts. */
 	for (const char *at = address; *at != 0; at++) {
-		if (strchr(" \t,", *at) == NULL)
+		if (strchr(" \t,", *at) == nullptr)
 			text[length++] = *at;
 		else if (text[length - 1] != ',')
 			text[length++] = ',';
 	}
 	why = witnessaddr_parse(text, &a);
-	if (why != NULL)
+	if (why != nullptr)
 		config_complain(p, id, "must be HOST[:PORT][/EXPORT]: %s", why);
 	else
 		config_add_witness(p, id, &a);
@@ -203,7 +203,7 @@ static void config_hide_url(struct config_parser *p, enum config_key_id id, cons
 static void config_take_url(struct config_parser *p, const struct arbiter_kind *kind,
 			    enum config_key_id id)
 {
-	const char *text = config_text(p, id) != NULL ? config_text(p, id) : "";
+	const char *text = config_text(p, id) != nullptr ? config_text(p, id) : "";
 	const char *cluster = p->c->cluster_name;
 	struct address a;
 	enum address_fault fault = address_parse(kind, text, cluster, &a);
@@ -224,43 +224,43 @@ static void config_take_url(struct config_parser *p, const struct arbiter_kind *
 		config_add_arbiter(p, id, a.device, "");
 }
 
-/* returns: the kind of the current section, or NULL after a complaint. */
+/* returns: the kind of the current section, or nullptr after a complaint. */
 static const struct arbiter_kind *config_take_type(struct config_parser *p)
 {
 	const char *type = config_text(p, KEY_arbiter_type);
-	const struct arbiter_kind *kind = type != NULL ? kind_named(type) : NULL;
+	const struct arbiter_kind *kind = type != nullptr ? kind_named(type) : nullptr;
 	uint32_t before = p->problems->count;
 	char names[KIND_NAMES_SIZE];
 	uint32_t others = 0;
 
-	if (kind == NULL || !kind->has_slots) {
+	if (kind == nullptr || !kind->has_slots) {
 		config_complain(p, KEY_arbiter_type, "%smust be %s",
-				kind != NULL ? "not available in this version: " : "",
+				kind != nullptr ? "not available in this version: " : "",
 				config_name_kinds(UINT32_MAX, " or ", names));
-		return NULL;
+		return nullptr;
 	}
 	FOR_EACH_KIND (k)
 		if (k->section_keys != kind->section_keys)
 			others |= k->section_keys;
 	for (enum config_key_id id = 0; id < KEY_COUNT; id++)
-		if ((config_keys[id].flags & others) && config_text(p, id) != NULL)
+		if ((config_keys[id].flags & others) && config_text(p, id) != nullptr)
 			config_complain(p, id, "must be removed: it is only for type %s",
 					config_name_kinds(config_keys[id].flags, " or ", names));
-	return p->problems->count == before ? kind : NULL;
+	return p->problems->count == before ? kind : nullptr;
 }
 
 static void config_take_section(struct config_parser *p)
 {
-	bool by_path = config_text(p, KEY_arbiter_device) != NULL;
+	bool by_path = config_text(p, KEY_arbiter_device) != nullptr;
 	const struct arbiter_kind *kind = config_take_type(p);
 
-	if (kind == NULL)
+	if (kind == nullptr)
 		return;
 	if (kind->section_keys == KEY_OF_URL)
 		config_take_url(p, kind, KEY_arbiter_url);
 	else if (kind->section_keys == KEY_OF_WITNESS)
 		config_take_witness(p);
-	else if (by_path == (config_text(p, KEY_arbiter_label) != NULL))
+	else if (by_path == (config_text(p, KEY_arbiter_label) != nullptr))
 		config_complain(p, KEY_arbiter_device,
 				"a disk must be given by either device or label");
 	else
@@ -291,10 +291,10 @@ void config_take_arbiters(struct config_parser *p)
 	/* The key of a kind defines an arbiter of that name. */
 	FOR_EACH_KIND (k) {
 		(void)snprintf(p->section, sizeof(p->section), "%s", k->name);
-		if (k->has_slots && config_text(p, k->key) != NULL)
+		if (k->has_slots && config_text(p, k->key) != nullptr)
 			config_take_line(p, k, k->key, config_text(p, k->key));
 	}
-	if (config_text(p, KEY_witness) == NULL && config_text(p, KEY_witness_key) != NULL)
+	if (config_text(p, KEY_witness) == nullptr && config_text(p, KEY_witness_key) != nullptr)
 		config_problem(p->problems,
 			       QARB "witness_key = (hidden): must be removed: it is only "
 				    "for the key witness; in an arbiter's section, use key");
@@ -302,7 +302,7 @@ void config_take_arbiters(struct config_parser *p)
 	while (config_next_name(p->items, QARB "arbiter_", &at, p->section, sizeof(p->section))) {
 		const char *text = config_text(p, KEY_arbiter);
 
-		if (text != NULL)
+		if (text != nullptr)
 			config_take_line(p, kind_of_word(text), KEY_arbiter, kind_key_value(text));
 	}
 	for (at = 0; config_next_section(p, QARB "arbiter.", &at);)
@@ -310,7 +310,7 @@ void config_take_arbiters(struct config_parser *p)
 	config_sort(c->arbiter, c->policy.arbiter_count, sizeof(c->arbiter[0]));
 	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)
 		kind_add_to_policy(kind_of(c->arbiter[i].device), i, &c->policy);
-	if (kind_any_is_metered(c) && config_text(p, KEY_rest_ms) == NULL)
+	if (kind_any_is_metered(c) && config_text(p, KEY_rest_ms) == nullptr)
 		c->policy.rest_ms = REST_MS_WITH_BUCKET;
 }
 
@@ -322,6 +322,6 @@ void config_arbiters(const struct config_items *items, struct config *c)
 
 	memset(c, 0, sizeof(*c));
 	(void)snprintf(c->cluster_name, sizeof(c->cluster_name), "%s",
-		       cluster != NULL ? cluster : "");
+		       cluster != nullptr ? cluster : "");
 	config_take_arbiters(&p);
 }

@@ -63,7 +63,7 @@ static void config_check_device_votes(struct config_parser *p, uint32_t total, u
 {
 	bool lms = p->c->policy.algorithm == ALGORITHM_LMS;
 	bool derived = lms && total == p->c->nodes.count;
-	bool given = config_text(p, KEY_device_votes) != NULL;
+	bool given = config_text(p, KEY_device_votes) != nullptr;
 	const char *why = "with ffsplit the device only decides between two halves";
 
 	/* A single node needs no device, and neither does one with most of the votes. */
@@ -87,7 +87,7 @@ static void config_check_expected(struct config_parser *p, uint32_t total, uint6
 {
 	uint32_t all = total + p->c->device_votes;
 
-	if (config_text(p, KEY_device_votes) == NULL) {
+	if (config_text(p, KEY_device_votes) == nullptr) {
 		p->problems->votes++;
 		config_complain(p, KEY_expected_votes,
 				"must be left out: without quorum.device.votes, corosync does not "
@@ -108,7 +108,7 @@ static bool config_check_quorum(struct config_parser *p, uint32_t total, uint32_
 				uint64_t expected)
 {
 	enum { VOTES_IN_ALL_MAX = 2 * UINT8_MAX - 1 };
-	uint32_t device = config_text(p, KEY_device_votes) != NULL ? p->c->device_votes : needed;
+	uint32_t device = config_text(p, KEY_device_votes) != nullptr ? p->c->device_votes : needed;
 	unsigned long long all = max_u64(total + device, expected);
 	const char *key = p->c->device_votes > total ? DEVICE "votes"
 						     : "nodelist.node.quorum_votes";
@@ -128,7 +128,7 @@ static void config_check_votes(struct config_parser *p)
 	const char *text = config_text(p, KEY_expected_votes);
 	const char *votes = config_text(p, KEY_device_votes);
 	/* For votequorum, 0 means "not given". */
-	bool has_expected = text != NULL && strcmp(text, "0") != 0;
+	bool has_expected = text != nullptr && strcmp(text, "0") != 0;
 	uint32_t before = p->problems->count;
 	uint32_t total = config_total_votes(p->c);
 	uint32_t needed = p->c->policy.algorithm == ALGORITHM_LMS ? total - 1 : 1;
@@ -136,7 +136,7 @@ static void config_check_votes(struct config_parser *p)
 	uint64_t n;
 
 	/* A missing node list and an invalid number of votes were already reported. */
-	if (total == 0 || (votes != NULL && !number_read(votes, CONFIG_VOTES_MAX, &n)))
+	if (total == 0 || (votes != nullptr && !number_read(votes, CONFIG_VOTES_MAX, &n)))
 		return;
 	if (has_expected)
 		(void)number_read(text, UINT32_MAX, &expected);
@@ -156,9 +156,9 @@ void config_check_votequorum(struct config_parser *p)
 	(void)config_value(p, KEY_wait_for_all);
 	for (enum config_key_id id = 0; id < KEY_COUNT; id++) {
 		const char *text = config_keys[id].flags & KEY_MUST_BE_OFF ? config_text(p, id)
-									   : NULL;
+									   : nullptr;
 
-		if (text != NULL && strcmp(text, "0") != 0)
+		if (text != nullptr && strcmp(text, "0") != 0)
 			config_complain(p, id, "must be 0, or left out: %s", config_keys[id].about);
 	}
 	config_check_votes(p);

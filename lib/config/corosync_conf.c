@@ -13,8 +13,8 @@ enum {
 	COROSYNC_CONF_FILE_MAX = 1024 * 1024,
 };
 
-__attribute__((format(printf, 2, 3))) static enum rc
-corosync_conf_fault(struct corosync_conf_reader *f, const char *format, ...)
+[[gnu::format(printf, 2, 3)]]
+static enum rc corosync_conf_fault(struct corosync_conf_reader *f, const char *format, ...)
 {
 	va_list arguments;
 	int n = snprintf(f->error, sizeof(f->error), "line %u: ", f->line_number);
@@ -46,7 +46,7 @@ static enum rc open_section(struct corosync_conf_reader *f, char *name)
 
 	/* corosync ignores colons and blanks between a section's name and its brace: `quorum: {`.
 	 */
-	for (size_t end = strlen(name); end > 1 && strchr(": \t", name[end - 1]) != NULL;)
+	for (size_t end = strlen(name); end > 1 && strchr(": \t", name[end - 1]) != nullptr;)
 		name[--end] = 0;
 	node = strcmp(f->prefix, "nodelist.") == 0 && strcmp(name, "node") == 0;
 	if (length == 0 && strcmp(name, "nodelist") == 0)
@@ -78,7 +78,7 @@ static void record_repeated_key(struct config_items *items, const char *key, con
 {
 	const char *before = config_find(items, key);
 
-	if (before != NULL && strncmp(key, "quorum.device.", 14) == 0 &&
+	if (before != nullptr && strncmp(key, "quorum.device.", 14) == 0 &&
 	    (items->twice[0] == 0 || strcmp(before, value) != 0))
 		(void)snprintf(items->twice, sizeof(items->twice), "%s", key);
 }
@@ -132,7 +132,7 @@ static enum rc take_key(struct corosync_conf_reader *f, const char *name, const 
 static enum rc take_line(struct corosync_conf_reader *f, char *raw)
 {
 	char *line = corosync_conf_trim(raw);
-	char *mark = line + strcspn(line, strchr(line, '{') != NULL ? "{" : ":");
+	char *mark = line + strcspn(line, strchr(line, '{') != nullptr ? "{" : ":");
 
 	memcpy(f->path, f->prefix, sizeof(f->path));
 	f->mark = 0;
@@ -182,14 +182,14 @@ bool corosync_conf_next(struct corosync_conf_reader *f)
 		return false;
 	}
 	newline = memchr(f->line, '\n', (size_t)(f->end - f->line));
-	length = (size_t)((newline != NULL ? newline : f->end) - f->line);
-	f->length = length + (newline != NULL);
+	length = (size_t)((newline != nullptr ? newline : f->end) - f->line);
+	f->length = length + (newline != nullptr);
 	if (++f->line_number == 1 && length >= 3 && memcmp(f->line, "\xef\xbb\xbf", 3) == 0)
 		f->rc = corosync_conf_fault(
 			f, "a byte order mark (UTF-8 BOM), which corosync refuses");
 	else if (length >= sizeof(line))
 		f->rc = corosync_conf_fault(f, "longer than %d bytes", COROSYNC_CONF_LINE_SIZE - 1);
-	else if (memchr(f->line, 0, length) != NULL)
+	else if (memchr(f->line, 0, length) != nullptr)
 		f->rc = corosync_conf_fault(f, "a NUL byte: this is not a text file");
 	else
 		f->rc = take_line(f, memcpy(line, f->line, length));
@@ -210,13 +210,13 @@ enum rc corosync_conf_parse(const char *text, size_t size, struct config_items *
 enum rc corosync_conf_load(const char *path, char **text, size_t *size, char *error,
 			   size_t error_size)
 {
-	FILE *file = path != NULL ? fopen(path, "re") : stdin;
+	FILE *file = path != nullptr ? fopen(path, "re") : stdin;
 	enum rc rc = RC_OK;
 
-	if (path == NULL)
+	if (path == nullptr)
 		path = "-";
 	error[0] = 0;
-	*text = NULL;
+	*text = nullptr;
 	if (!file) {
 		(void)snprintf(error, error_size, "%s: %s", path, strerror(errno));
 		if (errno == ENOENT || errno == ENOTDIR)
@@ -236,7 +236,7 @@ enum rc corosync_conf_load(const char *path, char **text, size_t *size, char *er
 	}
 	if (rc != RC_OK) {
 		free(*text);
-		*text = NULL;
+		*text = nullptr;
 	}
 	if (file != stdin)
 		(void)fclose(file);

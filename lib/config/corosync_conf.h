@@ -13,19 +13,19 @@
 /* in: path.  out: items, emptied first; error, one line that begins with the path, empty on
  * RC_OK.
  * returns: RC_OK | RC_NOTFOUND | RC_REFUSED (not permitted) | RC_IO | RC_SYNTAX. */
-RC_MUST_CHECK enum rc corosync_conf_read(const char *path, struct config_items *items, char *error,
-					 size_t error_size);
+enum rc corosync_conf_read(const char *path, struct config_items *items, char *error,
+			   size_t error_size);
 
-/* Read the file without parsing it.  in: path, NULL for standard input.
- * out: text and its size. The caller frees text, which is NULL after an error. Errors are reported
- * as in corosync_conf_read(). */
-RC_MUST_CHECK enum rc corosync_conf_load(const char *path, char **text, size_t *size, char *error,
-					 size_t error_size);
+/* Read the file without parsing it.  in: path, nullptr for standard input.
+ * out: text and its size. The caller frees text, which is nullptr after an error. Errors are
+ * reported as in corosync_conf_read(). */
+enum rc corosync_conf_load(const char *path, char **text, size_t *size, char *error,
+			   size_t error_size);
 
 /* As corosync_conf_read(), for a text in memory, and without config_derive_node_ids(). The error
  * begins with the line number. */
-RC_MUST_CHECK enum rc corosync_conf_parse(const char *text, size_t size, struct config_items *items,
-					  char *error, size_t error_size);
+enum rc corosync_conf_parse(const char *text, size_t size, struct config_items *items, char *error,
+			    size_t error_size);
 
 enum { COROSYNC_CONF_DEPTH_MAX = 16 };
 

@@ -26,7 +26,7 @@ bool duration_read(const char *text, uint64_t *ms)
 		return false;
 	for (size_t i = 0; i < ARRAY_SIZE(units); i++) {
 		if (strcasecmp(unit, units[i].name) == 0) {
-			*ms = strtoull(text, NULL, 10) * units[i].ms;
+			*ms = strtoull(text, nullptr, 10) * units[i].ms;
 			return true;
 		}
 	}

@@ -3,7 +3,6 @@
 #ifndef QARB_CONFIG_DURATION_H
 #define QARB_CONFIG_DURATION_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* in: text, a whole number of seconds, or a whole number with a unit, such as 500ms or 2min.

@@ -30,7 +30,7 @@ static bool is_broken_address(const char *host)
 	struct in6_addr bytes;
 
 	(void)snprintf(address, sizeof(address), "%.*s", (int)strcspn(host, "%"), host);
-	if (strchr(address, ':') != NULL)
+	if (strchr(address, ':') != nullptr)
 		return inet_pton(AF_INET6, address, &bytes) != 1;
 	if (address[strspn(address, "0123456789.")] == 0)
 		return inet_pton(AF_INET, address, &bytes) != 1;
@@ -41,13 +41,13 @@ void config_warn_gateway(struct config_parser *p)
 {
 	const char *text = config_text(p, KEY_gateway);
 	char hosts[CONFIG_LINE_SIZE];
-	char *rest = NULL;
+	char *rest = nullptr;
 
-	if (text == NULL)
+	if (text == nullptr)
 		return;
 	(void)snprintf(hosts, sizeof(hosts), "%s", text);
-	for (const char *host = strtok_r(hosts, " ,", &rest); host != NULL;
-	     host = strtok_r(NULL, " ,", &rest)) {
+	for (const char *host = strtok_r(hosts, " ,", &rest); host != nullptr;
+	     host = strtok_r(nullptr, " ,", &rest)) {
 		if (strncmp(host, GATEWAY_LINK, strlen(GATEWAY_LINK)) == 0)
 			host += strlen(GATEWAY_LINK);
 		if (is_switch(host))

@@ -16,25 +16,25 @@ enum {
 
 static const char *harm_watchdog(const struct config *c)
 {
-	return c->watchdog[0] != 0 ? c->watchdog : NULL;
+	return c->watchdog[0] != 0 ? c->watchdog : nullptr;
 }
 
 static const char *harm_on_loss(const struct config *c)
 {
-	return c->policy.on_loss != SELF_NOTHING ? self_act_words[c->policy.on_loss] : NULL;
+	return c->policy.on_loss != SELF_NOTHING ? self_act_words[c->policy.on_loss] : nullptr;
 }
 
 static const char *harm_find_lone_watchdog(const struct harm_facts *f)
 {
 	if (f->config->policy.arbiter_count >= HARM_SPARE_ARBITERS)
-		return NULL;
+		return nullptr;
 	return harm_watchdog(f->config);
 }
 
 static const char *harm_find_lone_on_loss(const struct harm_facts *f)
 {
 	if (f->config->policy.arbiter_count >= HARM_SPARE_ARBITERS)
-		return NULL;
+		return nullptr;
 	return harm_on_loss(f->config);
 }
 
@@ -44,7 +44,7 @@ static const char *harm_find_impatient_check(const struct harm_facts *f)
 	bool can_be_unfit = f->config->heuristics.count != 0 && !y->fitness_only_ranks;
 	bool removes_unfit = y->on_loss != SELF_NOTHING || (y->evict && y->evict_on_score);
 
-	return y->end_consensus && can_be_unfit && removes_unfit ? "on" : NULL;
+	return y->end_consensus && can_be_unfit && removes_unfit ? "on" : nullptr;
 }
 
 /* Do a and b name the same host? A name without a domain is the same as that name in any domain. */
@@ -55,7 +55,7 @@ static bool harm_same_host(const char *a, const char *b)
 	if (length == 0 || strncasecmp(a, b, length) != 0)
 		return false;
 	return a[length] == b[length] ||
-	       (memchr(a, '.', length) == NULL && (a[length] == '.' || b[length] == '.'));
+	       (memchr(a, '.', length) == nullptr && (a[length] == '.' || b[length] == '.'));
 }
 
 /* Only the texts are compared: the daemon must not wait for the name service here. */
@@ -74,9 +74,9 @@ static const char *harm_find_arbiter_on_node(const struct harm_facts *f)
 	const struct config *c = f->config;
 
 	if (c->nodes.count < 2)
-		return NULL;
+		return nullptr;
 	if (policy_suits_qdevice(&c->policy))
-		return harm_is_node(f->items, c->net.host) ? c->arbiter[0].device : NULL;
+		return harm_is_node(f->items, c->net.host) ? c->arbiter[0].device : nullptr;
 	for (uint32_t i = 0; i < c->policy.arbiter_count; i++) {
 		struct address address = address_of(&c->arbiter[i]);
 
@@ -84,7 +84,7 @@ static const char *harm_find_arbiter_on_node(const struct harm_facts *f)
 			if (harm_is_node(f->items, address.host[k]))
 				return c->arbiter[i].device;
 	}
-	return NULL;
+	return nullptr;
 }
 
 static const char *harm_find_waiting_last_node(const struct harm_facts *f)
@@ -93,8 +93,8 @@ static const char *harm_find_waiting_last_node(const struct harm_facts *f)
 	const char *wait = config_find(f->items, "quorum.wait_for_all");
 
 	if (policy_has_slots(y) || y->algorithm != ALGORITHM_LMS)
-		return NULL;
-	return wait != NULL && strcmp(wait, "0") != 0 ? wait : NULL;
+		return nullptr;
+	return wait != nullptr && strcmp(wait, "0") != 0 ? wait : nullptr;
 }
 
 /* One failing switch stops all multipath devices of all nodes for a while. */
@@ -104,15 +104,15 @@ static const char *harm_find_multipath(const struct harm_facts *f)
 	uint32_t others = ((1U << y->arbiter_count) - 1) & ~f->multipath;
 
 	if (f->multipath == 0 || arbiters_are_majority(others, y->arbiter_count))
-		return NULL;
+		return nullptr;
 	if (y->hold_ms + y->dead_ms >= HARM_PATH_FAILOVER_MS)
-		return NULL;
+		return nullptr;
 	return harm_on_loss(f->config);
 }
 
 static const char *harm_find_nowayout(const struct harm_facts *f)
 {
-	return f->nowayout ? harm_watchdog(f->config) : NULL;
+	return f->nowayout ? harm_watchdog(f->config) : nullptr;
 }
 
 static const struct harm_row {
@@ -130,7 +130,7 @@ bool harm_find(enum harm_id id, const struct harm_facts *facts, struct harm *har
 	const struct harm_row *row = &harm_rows[id];
 	const char *value = row->find(facts);
 
-	if (value == NULL)
+	if (value == nullptr)
 		return false;
 	(void)snprintf(harm->text, sizeof(harm->text), "%s = %s: %s", row->key, value, row->effect);
 	harm->cure = row->cure;

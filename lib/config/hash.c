@@ -86,7 +86,7 @@ uint64_t config_hash(const struct config *c)
 		hash_bytes(&hash, numbers, sizeof(numbers));
 	}
 	FOR_EACH_KEY (k)
-		if (k->member != NULL && !done[k - config_keys] && !(k->flags & KEY_NOT_HASHED))
+		if (k->member != nullptr && !done[k - config_keys] && !(k->flags & KEY_NOT_HASHED))
 			hash_key(&hash, k, c);
 	return hash;
 }

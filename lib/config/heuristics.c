@@ -26,7 +26,7 @@ static uint32_t config_split_timeout_ms(const struct check_config *c)
 static void config_take_check(struct config_parser *p)
 {
 	struct heuristics *h = &p->c->heuristics;
-	struct check_config c = { 0 };
+	struct check_config c = {};
 	const char *program = config_text(p, KEY_check_program);
 	uint32_t before = p->problems->count;
 
@@ -43,12 +43,12 @@ static void config_take_check(struct config_parser *p)
 		return;
 	}
 	c.shell = config_value(p, KEY_check_shell);
-	if (program == NULL || program[0] == 0)
+	if (program == nullptr || program[0] == 0)
 		config_complain(p, KEY_check_program,
 				"must be the program that the check runs, with its arguments");
 	else if (!c.shell)
 		config_check_program(p, KEY_check_program);
-	(void)snprintf(c.program, sizeof(c.program), "%s", program != NULL ? program : "");
+	(void)snprintf(c.program, sizeof(c.program), "%s", program != nullptr ? program : "");
 	c.score = config_value(p, KEY_check_score);
 	c.interval_ms = config_value(p, KEY_check_interval_ms);
 	c.timeout_ms = config_value(p, KEY_check_timeout_ms);
@@ -95,7 +95,7 @@ static void config_take_gateway(struct config_parser *p, const char *text)
 
 	if (text[strspn(text, " ,")] == 0 ||
 	    text[strspn(text, LETTERS_AND_DIGITS ".:%_- ,")] != 0 || text[0] == '-' ||
-	    strstr(text, " -") != NULL || strstr(text, ",-") != NULL) {
+	    strstr(text, " -") != nullptr || strstr(text, ",-") != nullptr) {
 		config_complain(p, KEY_gateway,
 				"must be auto, or names or addresses, separated by commas: one of "
 				"them must answer a ping");
@@ -107,7 +107,7 @@ static void config_take_gateway(struct config_parser *p, const char *text)
 				sizeof(c->program) - sizeof(command));
 		return;
 	}
-	for (char *comma = strchr(c->program, ','); comma != NULL; comma = strchr(comma, ','))
+	for (char *comma = strchr(c->program, ','); comma != nullptr; comma = strchr(comma, ','))
 		*comma = ' ';
 	(void)snprintf(c->name, sizeof(c->name), "gateway");
 	c->score = config_keys[KEY_check_score].fallback;
@@ -128,10 +128,10 @@ void config_take_fitness(struct config_parser *p)
 	uint32_t sum = 0;
 	uint32_t at = 0;
 
-	if (gateway != NULL)
+	if (gateway != nullptr)
 		config_take_gateway(p, gateway);
 	while (config_next_section(p, QARB "heuristics.", &at)) {
-		if (gateway != NULL && strcmp(p->section, "gateway") == 0)
+		if (gateway != nullptr && strcmp(p->section, "gateway") == 0)
 			config_complain(p, KEY_gateway,
 					"remove this key or the section heuristics.gateway: both "
 					"define a check with that name");
@@ -145,7 +145,7 @@ void config_take_fitness(struct config_parser *p)
 		sum += h->check[i].score;
 		p->c->policy.fitness_only_ranks |= check_is_exec(&h->check[i]);
 	}
-	h->holder_stays = gateway != NULL && h->count == 1;
+	h->holder_stays = gateway != nullptr && h->count == 1;
 	h->min_score = config_value(p, KEY_min_score);
 	/* If a check was refused, the sum is not known. */
 	if (h->min_score > sum && p->problems->count == before)

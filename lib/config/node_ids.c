@@ -11,7 +11,7 @@ static bool nodeid_key_is(const struct config_items *items, const char *key, con
 {
 	const char *found = config_find(items, key);
 
-	return found != NULL && strcmp(found, value) == 0;
+	return found != nullptr && strcmp(found, value) == 0;
 }
 
 /* returns: 0 if the host has no IPv4 address. */
@@ -21,7 +21,7 @@ static uint32_t nodeid_of_host(const char *host)
 	struct sockaddr_in address;
 	struct addrinfo *list;
 
-	if (getaddrinfo(host, NULL, &hints, &list) != 0)
+	if (getaddrinfo(host, nullptr, &hints, &list) != 0)
 		return 0;
 	memcpy(&address, list->ai_addr, sizeof(address));
 	freeaddrinfo(list);
@@ -37,7 +37,7 @@ static void nodeid_derive(struct config_items *items, uint32_t node)
 	(void)snprintf(key, sizeof(key), "nodelist.node.%u.ring0_addr", node);
 	host = config_find(items, key);
 	(void)snprintf(key, sizeof(key), "nodelist.node.%u.nodeid", node);
-	if (host == NULL || config_find(items, key) != NULL)
+	if (host == nullptr || config_find(items, key) != nullptr)
 		return;
 	id = nodeid_of_host(host);
 	if (nodeid_key_is(items, "totem.clear_node_high_bit", "yes"))

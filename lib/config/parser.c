@@ -13,7 +13,7 @@ enum { FULL_KEY_SIZE = 2 * CONFIG_KEY_SIZE };
 
 size_t config_value_max(const char *key)
 {
-	if (strstr(key, ".heuristics.") != NULL)
+	if (strstr(key, ".heuristics.") != nullptr)
 		return CHECK_PROGRAM_SIZE - 1;
 	return CONFIG_VALUE_SIZE - 1;
 }
@@ -38,21 +38,21 @@ const char *config_find(const struct config_items *items, const char *key)
 	for (uint32_t i = 0; i < items->count; i++)
 		if (strcmp(items->item[i].key, key) == 0)
 			return items->item[i].value;
-	return NULL;
+	return nullptr;
 }
 
 bool config_has_device(const struct config_items *items)
 {
 	const char *model = config_find(items, DEVICE "model");
 
-	return model != NULL && model[0] != 0;
+	return model != nullptr && model[0] != 0;
 }
 
 bool config_is_alone(const struct config_items *items)
 {
 	const char *votes = config_find(items, DEVICE "votes");
 
-	return votes != NULL && strcmp(votes, "0") == 0;
+	return votes != nullptr && strcmp(votes, "0") == 0;
 }
 
 bool config_next_name(const struct config_items *items, const char *prefix, uint32_t *at,
@@ -68,7 +68,8 @@ bool config_next_name(const struct config_items *items, const char *prefix, uint
 		if (strncmp(key, prefix, skip) != 0)
 			continue;
 		end = skip + strcspn(key + skip, ".");
-		while (strncmp(first->key, key, end) != 0 || strchr(".", first->key[end]) == NULL)
+		while (strncmp(first->key, key, end) != 0 ||
+		       strchr(".", first->key[end]) == nullptr)
 			first++;
 		if (first->key == key) {
 			(void)snprintf(name, size, "%.*s", (int)(end - skip), key + skip);
@@ -84,7 +85,7 @@ bool config_next_section(struct config_parser *p, const char *prefix, uint32_t *
 
 	while (config_next_name(p->items, prefix, at, p->section, sizeof(p->section))) {
 		(void)snprintf(key, sizeof(key), "%s%s", prefix, p->section);
-		if (config_find(p->items, key) == NULL)
+		if (config_find(p->items, key) == nullptr)
 			return true;
 	}
 	return false;
@@ -140,7 +141,8 @@ void config_complain(struct config_parser *p, enum config_key_id id, const char 
 	va_start(ap, format);
 	(void)vsnprintf(why, sizeof(why), format, ap);
 	va_end(ap);
-	config_problem(p->problems, "%s = %s: %s", key, text != NULL ? text : "(not given)", why);
+	config_problem(p->problems, "%s = %s: %s", key, text != nullptr ? text : "(not given)",
+		       why);
 }
 
 uint32_t config_find_word(enum config_key_id id, const char *text, size_t length)
@@ -160,7 +162,7 @@ uint32_t config_value(struct config_parser *p, enum config_key_id id)
 	char words[CONFIG_VALUE_SIZE] = "";
 	uint64_t n = 0;
 
-	if (text == NULL)
+	if (text == nullptr)
 		return k->fallback;
 	if (k->type == KEY_NUMBER) {
 		if (number_read(text, k->max, &n) && n >= k->min)
@@ -185,9 +187,9 @@ void config_check_program(struct config_parser *p, enum config_key_id id)
 	char *word[ARGWORDS_MAX + 1];
 	const char *why = argwords_split(config_text(p, id), buffer, sizeof(buffer), word);
 
-	if (why == NULL && word[0][0] != '/' && strchr(word[0], '/') != NULL)
+	if (why == nullptr && word[0][0] != '/' && strchr(word[0], '/') != nullptr)
 		why = "the program has a relative path";
-	if (why != NULL)
+	if (why != nullptr)
 		config_complain(p, id,
 				"must be a program, given by its absolute path or by its name, "
 				"with its arguments: %s",
@@ -206,7 +208,7 @@ void config_take(struct config_parser *p, enum config_key_id id)
 		return;
 	}
 	text = config_text(p, id);
-	if (text == NULL || (k->type == KEY_PATH && strcmp(text, "off") == 0))
+	if (text == nullptr || (k->type == KEY_PATH && strcmp(text, "off") == 0))
 		return;
 	if (k->type == KEY_PROGRAM)
 		config_check_program(p, id);

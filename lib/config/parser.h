@@ -16,11 +16,11 @@ struct config_parser {
 /* Set p->section to the next NAME of the keys prefix.NAME.anything.
  * in and out: at, 0 at first.  returns: false after the last section. */
 bool config_next_section(struct config_parser *p, const char *prefix, uint32_t *at);
-/* returns: the value as it was written, NULL if the key is not given. */
+/* returns: the value as it was written, nullptr if the key is not given. */
 const char *config_text(const struct config_parser *p, enum config_key_id id);
 /* Add the line `key = value: ...` to the problems. */
-void config_complain(struct config_parser *p, enum config_key_id id, const char *format, ...)
-	__attribute__((format(printf, 3, 4)));
+[[gnu::format(printf, 3, 4)]]
+void config_complain(struct config_parser *p, enum config_key_id id, const char *format, ...);
 /* returns: the index of the first `length` characters of text among the key's words, or more than
  * the key's max. */
 uint32_t config_find_word(enum config_key_id id, const char *text, size_t length);
@@ -38,7 +38,7 @@ void config_sort(void *array, uint32_t count, size_t size);
 void config_check_keys(struct config_parser *p);
 void config_warn_gateway(struct config_parser *p);
 void config_warn_strays(const struct config_items *items, struct config_problems *warnings);
-/* returns: the first problem of a node's id, or NULL. */
+/* returns: the first problem of a node's id, or nullptr. */
 const char *config_take_nodes(struct config_parser *p);
 void config_take_totem(struct config_parser *p);
 void config_take_arbiters(struct config_parser *p);

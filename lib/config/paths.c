@@ -53,9 +53,9 @@ static void interfaces_add_lower(struct interfaces *set)
 
 		(void)snprintf(path, sizeof(path), "/sys/class/net/%s", set->name[i]);
 		dir = opendir(path);
-		if (dir == NULL)
+		if (dir == nullptr)
 			continue;
-		for (const struct dirent *e; (e = readdir(dir)) != NULL;)
+		for (const struct dirent *e; (e = readdir(dir)) != nullptr;)
 			if (strncmp(e->d_name, prefix, strlen(prefix)) == 0)
 				interfaces_add(set, e->d_name + strlen(prefix));
 		(void)closedir(dir);
@@ -69,11 +69,11 @@ static size_t paths_address(const void *address, uint8_t bytes[sizeof(struct in6
 	const struct sockaddr_in *v4 = address;
 	const struct sockaddr_in6 *v6 = address;
 
-	if (any != NULL && any->sa_family == AF_INET) {
+	if (any != nullptr && any->sa_family == AF_INET) {
 		memcpy(bytes, &v4->sin_addr, sizeof(v4->sin_addr));
 		return sizeof(v4->sin_addr);
 	}
-	if (any != NULL && any->sa_family == AF_INET6) {
+	if (any != nullptr && any->sa_family == AF_INET6) {
 		memcpy(bytes, &v6->sin6_addr, sizeof(v6->sin6_addr));
 		return sizeof(v6->sin6_addr);
 	}
@@ -104,7 +104,7 @@ bool paths_same_interface(const char *a, const char *b)
 
 static bool paths_has_carrier(const struct ifaddrs *all, const char *interface)
 {
-	for (const struct ifaddrs *i = all; i != NULL; i = i->ifa_next)
+	for (const struct ifaddrs *i = all; i != nullptr; i = i->ifa_next)
 		if (paths_same_interface(i->ifa_name, interface))
 			return (i->ifa_flags & IFF_LOWER_UP) != 0;
 	return false;
@@ -113,7 +113,7 @@ static bool paths_has_carrier(const struct ifaddrs *all, const char *interface)
 /* The ports of its guests keep up the carrier of a bridge. Unlike a card, they have no device. */
 bool paths_has_cable(const struct ifaddrs *all, const char *interface)
 {
-	struct interfaces stack = { 0 };
+	struct interfaces stack = {};
 	bool has_card = false;
 
 	if (!paths_has_carrier(all, interface))
@@ -180,24 +180,24 @@ static bool paths_route(const struct sockaddr *to, char interface[IF_NAMESIZE])
 	(void)close(fd);
 	if (length < (ssize_t)sizeof(request.head))
 		return false;
-	return if_indextoname(paths_read_route(answer, (size_t)length), interface) != NULL;
+	return if_indextoname(paths_read_route(answer, (size_t)length), interface) != nullptr;
 }
 
-/* returns: a list for freeaddrinfo(), or NULL. */
+/* returns: a list for freeaddrinfo(), or nullptr. */
 static struct addrinfo *paths_resolve(const char *host)
 {
 	const struct addrinfo hints = { .ai_socktype = SOCK_DGRAM };
 	struct addrinfo *list;
 
-	return getaddrinfo(host, NULL, &hints, &list) == 0 ? list : NULL;
+	return getaddrinfo(host, nullptr, &hints, &list) == 0 ? list : nullptr;
 }
 
 /* Add the interfaces that have this address. */
 static void paths_add_holders(const struct ifaddrs *all, const struct sockaddr *address,
 			      struct interfaces *set)
 {
-	for (const struct ifaddrs *i = all; i != NULL; i = i->ifa_next)
-		if (paths_same_network(i->ifa_addr, address, NULL))
+	for (const struct ifaddrs *i = all; i != nullptr; i = i->ifa_next)
+		if (paths_same_network(i->ifa_addr, address, nullptr))
 			interfaces_add(set, i->ifa_name);
 }
 
@@ -205,7 +205,7 @@ static void paths_add_holders(const struct ifaddrs *all, const struct sockaddr *
  * address is on the loopback interface, the links use the routes to the other nodes. */
 static void paths_find_links(const struct config_items *items, struct interfaces *links)
 {
-	struct interfaces routes = { 0 };
+	struct interfaces routes = {};
 	struct ifaddrs *all;
 
 	if (getifaddrs(&all) != 0)
@@ -216,14 +216,14 @@ static void paths_find_links(const struct config_items *items, struct interfaces
 		if (fnmatch("nodelist.node.*.ring[0-7]_addr", items->item[i].key, 0) != 0)
 			continue;
 		list = paths_resolve(items->item[i].value);
-		for (const struct addrinfo *a = list; a != NULL; a = a->ai_next) {
+		for (const struct addrinfo *a = list; a != nullptr; a = a->ai_next) {
 			char interface[IF_NAMESIZE];
 
 			paths_add_holders(all, a->ai_addr, links);
 			if (paths_route(a->ai_addr, interface))
 				interfaces_add(&routes, interface);
 		}
-		if (list != NULL)
+		if (list != nullptr)
 			freeaddrinfo(list);
 	}
 	freeifaddrs(all);
@@ -260,13 +260,13 @@ static enum paths_kind paths_to_machine(const struct address *w, const struct in
 	for (uint32_t i = 0; i < w->host_count; i++) {
 		struct addrinfo *list = paths_resolve(w->host[i]);
 
-		for (const struct addrinfo *a = list; a != NULL; a = a->ai_next) {
+		for (const struct addrinfo *a = list; a != nullptr; a = a->ai_next) {
 			enum paths_kind kind = paths_to_address(a->ai_addr, links, shared);
 
 			if (kind != PATHS_UNKNOWN && best != PATHS_SEPARATE)
 				best = kind;
 		}
-		if (list != NULL)
+		if (list != nullptr)
 			freeaddrinfo(list);
 	}
 	return best;
@@ -276,7 +276,7 @@ struct paths paths_compare(const struct config_items *items, const struct config
 {
 	struct paths shared = { .kind = PATHS_SHARED }, unknown = { .kind = PATHS_UNKNOWN };
 	uint32_t count = c->policy.arbiter_count, separate_set = 0, unknown_set = 0;
-	struct interfaces links = { 0 };
+	struct interfaces links = {};
 
 	paths_find_links(items, &links);
 	if (links.count == 0)

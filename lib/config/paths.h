@@ -24,7 +24,8 @@ struct paths {
 /* This looks up names, but sends nothing to a node or a witness. in: c, parsed from items. */
 struct paths paths_compare(const struct config_items *items, const struct config *c);
 
-/* Are these addresses the same within the mask? in: mask, NULL for all bits; a and b may be NULL.
+/* Are these addresses the same within the mask? in: mask, nullptr for all bits; a and b may be
+ * nullptr.
  */
 bool paths_same_network(const void *a, const void *b, const void *mask);
 /* Do these names differ at most by a label, such as that of eth0:1? */

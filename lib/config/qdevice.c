@@ -12,13 +12,13 @@
 /* The values of a switch of corosync-qdevice. Some switches have a third word. */
 enum net_switch { NET_OFF = 0, NET_ON, NET_THIRD };
 
-_Static_assert((int)NET_THIRD == (int)NET_TLS_REQUIRED, "tls is read as a switch");
+static_assert((int)NET_THIRD == (int)NET_TLS_REQUIRED, "tls is read as a switch");
 
 static bool model_is(const struct config_items *items, const char *name)
 {
 	const char *model = config_find(items, DEVICE "model");
 
-	return model != NULL && strcmp(model, name) == 0;
+	return model != nullptr && strcmp(model, name) == 0;
 }
 
 bool config_model_is_net(const struct config_items *items)
@@ -57,34 +57,34 @@ bool config_names_winner(const struct config_items *items)
 						      : QARB "tie_breaker";
 	const char *tie_breaker = config_find(items, key);
 
-	return tie_breaker != NULL && strcmp(tie_breaker, "lowest") != 0;
+	return tie_breaker != nullptr && strcmp(tie_breaker, "lowest") != 0;
 }
 
 bool config_workload_is_auto(const struct config_items *items)
 {
 	const char *workload = config_find(items, QARB "workload");
 
-	if (workload != NULL)
+	if (workload != nullptr)
 		return strcmp(workload, "auto") == 0;
 	return config_suits_qdevice(items) && !config_names_winner(items);
 }
 
-/* in: third, the word for NET_THIRD, or NULL. */
+/* in: third, the word for NET_THIRD, or nullptr. */
 static enum net_switch net_switch(struct config_parser *p, enum config_key_id id, const char *third,
 				  enum net_switch fallback)
 {
 	static const char *const words[] = { "off", "on", "no", "yes", "0", "1" };
 	const char *text = config_text(p, id);
 
-	if (text == NULL)
+	if (text == nullptr)
 		return fallback;
 	for (size_t i = 0; i < ARRAY_SIZE(words); i++)
 		if (strcasecmp(text, words[i]) == 0)
 			return i % 2 == 0 ? NET_OFF : NET_ON;
-	if (third != NULL && strcasecmp(text, third) == 0)
+	if (third != nullptr && strcasecmp(text, third) == 0)
 		return NET_THIRD;
-	config_complain(p, id, "must be one of off, on%s%s", third != NULL ? ", " : "",
-			third != NULL ? third : "");
+	config_complain(p, id, "must be one of off, on%s%s", third != nullptr ? ", " : "",
+			third != nullptr ? third : "");
 	return fallback;
 }
 
@@ -97,7 +97,7 @@ static void net_refuse_slots(struct config_parser *p)
 	for (size_t i = 0; i < ARRAY_SIZE(features); i++) {
 		const struct config_key *k = &config_keys[features[i]];
 
-		if (config_text(p, features[i]) != NULL && config_key_get(k, p->c) != 0)
+		if (config_text(p, features[i]) != nullptr && config_key_get(k, p->c) != 0)
 			config_complain(p, features[i], "must be %s, or left out: " NEEDS_WITNESS,
 					config_key_word(features[i], 0));
 		config_key_set(k, p->c, 0);
@@ -116,9 +116,9 @@ void config_take_net(struct config_parser *p)
 	if (!p->c->evict_is_set)
 		y->evict = false;
 	y->algorithm = config_value(p, KEY_net_algorithm);
-	y->keep_active = net_switch(p, KEY_net_keep_active, NULL, NET_ON) == NET_ON;
+	y->keep_active = net_switch(p, KEY_net_keep_active, nullptr, NET_ON) == NET_ON;
 	for (size_t i = 0; i < ARRAY_SIZE(doubles); i++)
-		if (config_text(p, doubles[i]) != NULL)
+		if (config_text(p, doubles[i]) != nullptr)
 			config_complain(p, doubles[i],
 					"must be left out: with a qnetd, this key belongs in the "
 					"section net");
@@ -127,7 +127,7 @@ void config_take_net(struct config_parser *p)
 			       "nodelist.node = (%u nodes): must be at most two: " NEEDS_WITNESS
 			       ", or keep corosync-qdevice",
 			       p->c->nodes.count);
-	if (config_text(p, KEY_cluster_name) == NULL)
+	if (config_text(p, KEY_cluster_name) == nullptr)
 		config_complain(p, KEY_cluster_name,
 				"must be given: a qnetd tells its clusters apart by their names");
 	net_refuse_slots(p);
@@ -153,14 +153,14 @@ void config_take_qnetd(struct config_parser *p)
 	net->ip_version = config_value(p, KEY_net_ip_version);
 	if (net->ip_version != 0 && net->ip_version != 4 && net->ip_version != 6)
 		config_complain(p, KEY_net_ip_version, "must be 4, 6, or 0 for both");
-	if (host == NULL || !net_host_is_valid(host)) {
+	if (host == nullptr || !net_host_is_valid(host)) {
 		config_complain(p, KEY_net_host,
 				"must be the name or the address of the machine that runs "
 				"corosync-qnetd, in at most %zu characters",
 				sizeof(net->host) - 1);
 		return;
 	}
-	ipv6 = strchr(host, ':') != NULL;
+	ipv6 = strchr(host, ':') != nullptr;
 	(void)snprintf(net->host, sizeof(net->host), "%s", host);
 	(void)snprintf(c->arbiter[0].name, sizeof(c->arbiter[0].name), "qnetd");
 	(void)snprintf(c->arbiter[0].device, sizeof(c->arbiter[0].device), QNETD_SCHEME "%s%s%s:%u",
@@ -219,6 +219,6 @@ void config_take_execs(struct config_parser *p)
 	/* corosync-qdevice ignores a key whose name is empty or has a dot. */
 	while (config_next_name(p->items, DEVICE "heuristics.exec_", &at, p->section,
 				sizeof(p->section)))
-		if (p->section[0] != 0 && config_text(p, KEY_exec_command) != NULL)
+		if (p->section[0] != 0 && config_text(p, KEY_exec_command) != nullptr)
 			net_take_exec(p, &times);
 }

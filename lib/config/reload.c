@@ -37,8 +37,8 @@ enum rc config_reload_check(const struct config *now, const struct config *next,
 
 	problems->count = 0;
 	FOR_EACH_KEY (k)
-		if (k->restart != NULL && memcmp((const char *)now + k->offset,
-						 (const char *)next + k->offset, k->size) != 0)
+		if (k->restart != nullptr && memcmp((const char *)now + k->offset,
+						    (const char *)next + k->offset, k->size) != 0)
 			config_needs_restart(problems, k->name, k->restart);
 	if (now->own_node_id != next->own_node_id)
 		config_needs_restart(problems, "nodelist.node.nodeid",
@@ -66,7 +66,7 @@ static uint32_t config_corosync_ms(const struct config_items *items, enum config
 	const char *text = config_find(items, config_keys[id].name);
 	uint64_t n;
 
-	if (text == NULL)
+	if (text == nullptr)
 		return config_keys[id].fallback;
 	if (!number_read(text, UINT32_MAX, &n))
 		return now_ms; /* corosync refuses the value, too */

@@ -62,14 +62,14 @@ static void sbd_take(const char *text, const char *name, char value[SBD_LINE_SIZ
 static void warn_of_disks(char *devices, sbd_ask *ask, const struct policy *y,
 			  struct config_problems *warnings)
 {
-	char *rest = NULL;
+	char *rest = nullptr;
 	uint32_t seconds = 0;
 	char *device = strtok_r(devices, "; \t", &rest);
 	const char *first = device;
 
-	while (device != NULL && !ask(device, &seconds))
-		device = strtok_r(NULL, "; \t", &rest);
-	if (device == NULL)
+	while (device != nullptr && !ask(device, &seconds))
+		device = strtok_r(nullptr, "; \t", &rest);
+	if (device == nullptr)
 		config_problem(
 			warnings,
 			"SBD_DEVICE = %.100s: cannot be read here; check with 'sbd dump' that its "
@@ -142,11 +142,11 @@ static bool is_on_or_unset(const char *text, const char *name)
  * further -P reverses that. */
 static void sbd_take_options(struct sbd *s)
 {
-	char *rest = NULL;
+	char *rest = nullptr;
 	size_t switches = 0;
 
-	for (const char *word = strtok_r(s->options, " \t", &rest); word != NULL;
-	     word = strtok_r(NULL, " \t", &rest)) {
+	for (const char *word = strtok_r(s->options, " \t", &rest); word != nullptr;
+	     word = strtok_r(nullptr, " \t", &rest)) {
 		const char *value = word + 2;
 
 		if (strncmp(word, "-d", 2) == 0)
@@ -158,21 +158,21 @@ static void sbd_take_options(struct sbd *s)
 		if (strncmp(word, "-1", 2) != 0)
 			continue;
 		if (value[0] == 0)
-			value = strtok_r(NULL, " \t", &rest);
-		if (value == NULL)
+			value = strtok_r(nullptr, " \t", &rest);
+		if (value == nullptr)
 			return;
 		(void)snprintf(s->timeout, sizeof(s->timeout), "%s", value);
 		s->timeout_key = "-1 in SBD_OPTS";
 	}
 }
 
-/* in: path, NULL for the usual places.  returns: RC_OK | RC_NOTFOUND | RC_IO. */
+/* in: path, nullptr for the usual places.  returns: RC_OK | RC_NOTFOUND | RC_IO. */
 static enum rc sbd_read(const char *path, struct sbd *s)
 {
 	char text[ENVFILE_SIZE] = "";
 	ssize_t length;
 
-	if (path == NULL)
+	if (path == nullptr)
 		path = access("/etc/default/sbd", R_OK) == 0 ? "/etc/default/sbd"
 							     : "/etc/sysconfig/sbd";
 	*s = (struct sbd){ .path = path, .timeout_key = "SBD_WATCHDOG_TIMEOUT" };
@@ -204,13 +204,13 @@ enum rc sbd_warn(const char *path, sbd_ask *ask, const struct policy *y,
 		 struct config_problems *warnings)
 {
 	struct sbd s;
-	enum rc rc = path != NULL || sbd_is_in_use() ? sbd_read(path, &s) : RC_NOTFOUND;
+	enum rc rc = path != nullptr || sbd_is_in_use() ? sbd_read(path, &s) : RC_NOTFOUND;
 
 	if (rc != RC_OK)
-		return path != NULL ? rc : RC_OK;
+		return path != nullptr ? rc : RC_OK;
 	if (!s.has_disk)
 		(void)warn_of_timeout(&s, y, warnings);
-	else if (ask != NULL)
+	else if (ask != nullptr)
 		warn_of_disks(s.devices, ask, y, warnings);
 	return RC_OK;
 }
@@ -219,10 +219,10 @@ enum rc sbd_warn(const char *path, sbd_ask *ask, const struct policy *y,
  * returns: whether this node has sbd. */
 static bool sbd_find(const char *path, struct sbd *s)
 {
-	if (path == NULL && !sbd_is_in_use())
+	if (path == nullptr && !sbd_is_in_use())
 		return false;
 	(void)sbd_read(path, s);
-	return path == NULL || s->has_lines;
+	return path == nullptr || s->has_lines;
 }
 
 bool sbd_spares(const char *path, const struct policy *y, struct config_problems *problems)
@@ -250,7 +250,7 @@ bool sbd_is_in_force(const struct policy *y, struct config_problems *problems)
 	uint64_t default_ms = 0;
 
 	(void)duration_read(SBD_DEFAULT, &default_ms);
-	if (y->sync_timeout_ms < default_ms || !sbd_find(NULL, &s) || s.has_disk)
+	if (y->sync_timeout_ms < default_ms || !sbd_find(nullptr, &s) || s.has_disk)
 		return true;
 	if (!was_edited(&s))
 		return true;
@@ -264,12 +264,11 @@ bool sbd_is_in_force(const struct policy *y, struct config_problems *problems)
 
 /* Runs in a child: prints the watchdog timeout and msgwait of the disk argv[0]. Another node may
  * have written the header, so the page cache is not used. */
-static int sbd_print_header(int argc, char **argv)
+static int sbd_print_header(int, char **argv)
 {
-	_Alignas(SBD_HEADER_SIZE) uint8_t header[SBD_HEADER_SIZE];
+	alignas(SBD_HEADER_SIZE) uint8_t header[SBD_HEADER_SIZE];
 	int fd;
 
-	(void)argc;
 	/* A reader that hangs must not hold the daemon's locks and connections. */
 	child_close_from(STDERR_FILENO + 1);
 	fd = open(argv[0], O_RDONLY | O_DIRECT | O_CLOEXEC);
@@ -290,12 +289,12 @@ static bool sbd_read_header(const char *device, uint64_t *watchdog_s, uint64_t *
 	const struct child_options o = { .function = sbd_print_header,
 					 .drop_stderr = true,
 					 .timeout_ms = SBD_DISK_WAIT_MS };
-	char *text = NULL, *rest;
-	bool known = child_run((const char *const[]){ device, NULL }, &o, &text) == EXIT_SUCCESS;
+	char *text = nullptr, *rest;
+	bool known = child_run((const char *const[]){ device, nullptr }, &o, &text) == EXIT_SUCCESS;
 
 	if (known) {
 		*watchdog_s = strtoull(text, &rest, 10);
-		*msgwait_s = strtoull(rest, NULL, 10);
+		*msgwait_s = strtoull(rest, nullptr, 10);
 	}
 	free(text);
 	return known;
@@ -305,11 +304,12 @@ static bool sbd_read_header(const char *device, uint64_t *watchdog_s, uint64_t *
  * take it for dead msgwait after their message. */
 static bool disks_allow(char *devices, const struct policy *y, struct config_problems *problems)
 {
-	char *rest = NULL;
+	char *rest = nullptr;
 	const char *first = strtok_r(devices, "; \t", &rest);
 	bool known = false;
 
-	for (const char *device = first; device != NULL; device = strtok_r(NULL, "; \t", &rest)) {
+	for (const char *device = first; device != nullptr;
+	     device = strtok_r(nullptr, "; \t", &rest)) {
 		uint64_t watchdog_s, msgwait_s, runs_ms;
 
 		if (!sbd_read_header(device, &watchdog_s, &msgwait_s))
@@ -363,10 +363,10 @@ bool sbd_allows(const char *path, const struct policy *y, struct config_problems
 static void limit_of_disks(char *devices, uint64_t *limit_ms)
 {
 	uint64_t shortest_s = UINT64_MAX;
-	char *rest = NULL;
+	char *rest = nullptr;
 
-	for (const char *device = strtok_r(devices, "; \t", &rest); device != NULL;
-	     device = strtok_r(NULL, "; \t", &rest)) {
+	for (const char *device = strtok_r(devices, "; \t", &rest); device != nullptr;
+	     device = strtok_r(nullptr, "; \t", &rest)) {
 		uint64_t watchdog_s, msgwait_s;
 
 		if (!sbd_read_header(device, &watchdog_s, &msgwait_s))
@@ -383,9 +383,9 @@ uint32_t sbd_sync_limit_ms(const char *path)
 	uint64_t default_ms = 0, limit_ms;
 	struct sbd s;
 
-	if (path == NULL && !sbd_is_in_use())
+	if (path == nullptr && !sbd_is_in_use())
 		return UINT32_MAX;
-	if (sbd_read(path, &s) == RC_OK && path != NULL && !s.has_lines)
+	if (sbd_read(path, &s) == RC_OK && path != nullptr && !s.has_lines)
 		return UINT32_MAX;
 	(void)duration_read(SBD_DEFAULT, &default_ms);
 	limit_ms = default_ms;
@@ -394,7 +394,7 @@ uint32_t sbd_sync_limit_ms(const char *path)
 	else
 		(void)duration_read(s.timeout, &limit_ms);
 	/* In these cases the running sbd may have another timeout. */
-	if (s.has_disk_option || (path == NULL && was_edited(&s)))
+	if (s.has_disk_option || (path == nullptr && was_edited(&s)))
 		limit_ms = min_u64(limit_ms, default_ms);
 	/* sbd counts whole seconds. */
 	limit_ms = min_u64(limit_ms, UINT32_MAX) / 1000 * 1000;
@@ -404,11 +404,11 @@ uint32_t sbd_sync_limit_ms(const char *path)
 /* Of the disks that can be read, take the longest watchdog timeout and the shortest msgwait. */
 static void times_of_disks(char *devices, struct sbd_times *t)
 {
-	char *rest = NULL;
+	char *rest = nullptr;
 
 	t->msgwait_s = UINT32_MAX;
-	for (const char *device = strtok_r(devices, "; \t", &rest); device != NULL;
-	     device = strtok_r(NULL, "; \t", &rest)) {
+	for (const char *device = strtok_r(devices, "; \t", &rest); device != nullptr;
+	     device = strtok_r(nullptr, "; \t", &rest)) {
 		uint64_t watchdog_s, msgwait_s;
 
 		if (!sbd_read_header(device, &watchdog_s, &msgwait_s))
@@ -420,7 +420,7 @@ static void times_of_disks(char *devices, struct sbd_times *t)
 
 enum rc sbd_read_settings(const char *path, struct sbd_settings *settings)
 {
-	struct sbd_times t = { 0 };
+	struct sbd_times t = {};
 	struct sbd s;
 	enum rc rc = sbd_read(path, &s);
 
@@ -466,7 +466,7 @@ uint32_t sbd_diskless_timeout_s(void)
 {
 	struct sbd s;
 
-	if (!sbd_find(NULL, &s) || s.has_disk || s.has_disk_option)
+	if (!sbd_find(nullptr, &s) || s.has_disk || s.has_disk_option)
 		return 0;
 	return sbd_timeout_s(&s);
 }

@@ -27,21 +27,21 @@ static bool local_same_disk(const char *a, const char *b)
 	return x.st_dev == y.st_dev && x.st_ino == y.st_ino;
 }
 
-/* returns: why this path cannot be a quorum disk, or NULL if no problem was found. */
+/* returns: why this path cannot be a quorum disk, or nullptr if no problem was found. */
 static const char *local_disk_fault(const char *device)
 {
 	struct stat st;
 
 	if (device[0] == 0 || kind_of(device)->is_remote)
-		return NULL;
+		return nullptr;
 	if (stat(device, &st) == 0)
 		return S_ISBLK(st.st_mode) || S_ISREG(st.st_mode)
-			       ? NULL
+			       ? nullptr
 			       : "it is not a block device on this node";
 	if (errno != ENOENT && errno != ENOTDIR)
-		return NULL;
+		return nullptr;
 	/* The path may be copied from a manual, or have a comment after it. */
-	if (strpbrk(device, " \t#") == NULL)
+	if (strpbrk(device, " \t#") == nullptr)
 		return "there is no such device on this node";
 	return "there is no such device on this node; corosync allows no comments after a value";
 }
@@ -52,7 +52,7 @@ static void local_warn_of_disk(const struct config *c, const struct arbiter_conf
 	const struct arbiter_config *same = c->arbiter;
 	const char *why = local_disk_fault(a->device);
 
-	if (why != NULL)
+	if (why != nullptr)
 		config_problem(w, QARB "arbiter.%s.device = %s: %s", a->name, a->device, why);
 	while (same != a && !local_same_disk(a->device, same->device))
 		same++;
@@ -70,9 +70,9 @@ static void local_warn_of_program(const char *key, const char *line, const char 
 	char buffer[CHECK_PROGRAM_SIZE], path[PATH_MAX], directories[] = CHECKRUN_PATH;
 	char *word[ARGWORDS_MAX + 1], *rest = directories;
 
-	if (line[0] == 0 || argwords_split(line, buffer, sizeof(buffer), word) != NULL)
+	if (line[0] == 0 || argwords_split(line, buffer, sizeof(buffer), word) != nullptr)
 		return;
-	while (rest != NULL) {
+	while (rest != nullptr) {
 		(void)snprintf(path, sizeof(path), "%s/%s", strsep(&rest, ":"), word[0]);
 		if (access(word[0][0] == '/' ? word[0] : path, X_OK) == 0)
 			return;
@@ -102,9 +102,9 @@ void config_warn_secrets(const char *pattern, struct config_problems *warnings)
 	struct stat st;
 	glob_t found;
 
-	if (glob(pattern, 0, NULL, &found) != 0)
+	if (glob(pattern, 0, nullptr, &found) != 0)
 		return;
-	for (char **path = found.gl_pathv; *path != NULL; path++)
+	for (char **path = found.gl_pathv; *path != nullptr; path++)
 		if (stat(*path, &st) == 0 && (st.st_mode & S_IROTH) != 0)
 			config_problem(warnings,
 				       "%s: its mode lets all users read it; run 'chmod 600' on it",
@@ -134,14 +134,14 @@ bool nowayout_is(const char *class, const char *device)
 {
 	char real[PATH_MAX];
 	char path[2 * PATH_MAX];
-	const char *name = basename(realpath(device, real) != NULL ? real : device);
+	const char *name = basename(realpath(device, real) != nullptr ? real : device);
 	char line[8];
 
 	/* /dev/watchdog is the legacy name of the first watchdog. */
 	if (strcmp(name, "watchdog") == 0)
 		name = "watchdog0";
 	(void)snprintf(path, sizeof(path), "%s/%s/nowayout",
-		       class != NULL ? class : "/sys/class/watchdog", name);
+		       class != nullptr ? class : "/sys/class/watchdog", name);
 	return smallfile_read_line(path, line, sizeof(line)) && line[0] == '1';
 }
 

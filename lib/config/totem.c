@@ -18,13 +18,13 @@ static bool config_take_node(struct config_parser *p)
 	uint32_t at = 0;
 
 	/* With udp and udpu, corosync derives missing ids from the addresses. */
-	if (text == NULL || !number_read(text, UINT32_MAX, &id) || id == 0) {
+	if (text == nullptr || !number_read(text, UINT32_MAX, &id) || id == 0) {
 		config_complain(p, KEY_node_id,
 				"must be a whole number from 1 to 4294967295: every node needs its "
 				"own id, which selects its slot on the arbiters%s",
-				text == NULL ? "; in a running cluster, use the ids that "
-					       "corosync-quorumtool -l shows"
-					     : "");
+				text == nullptr ? "; in a running cluster, use the ids that "
+						  "corosync-quorumtool -l shows"
+						: "");
 		return false;
 	}
 	while (at < n->count && n->node_id[at] < id)
@@ -47,7 +47,7 @@ static bool config_take_node(struct config_parser *p)
 	n->node_id[at] = (uint32_t)id;
 	n->votes[at] = votes;
 	memset(c->node_name[at], 0, NAME_SIZE);
-	if (name != NULL)
+	if (name != nullptr)
 		(void)config_copy_name(c->node_name[at], name);
 	return true;
 }
@@ -56,12 +56,12 @@ const char *config_take_nodes(struct config_parser *p)
 {
 	const char *own = config_find(p->items, "runtime.votequorum.this_node_id");
 	const char *position = config_find(p->items, "nodelist.local_node_pos");
-	const char *wrong_id = NULL;
+	const char *wrong_id = nullptr;
 	uint32_t at = 0, before = p->problems->count;
 	uint64_t id = 0;
 
 	while (config_next_name(p->items, "nodelist.node.", &at, p->section, CONFIG_KEY_SIZE))
-		if (!config_take_node(p) && wrong_id == NULL)
+		if (!config_take_node(p) && wrong_id == nullptr)
 			wrong_id = p->problems
 					   ->line[min_u32(p->problems->count, CONFIG_PROBLEMS_MAX) -
 						  1];
@@ -70,11 +70,11 @@ const char *config_take_nodes(struct config_parser *p)
 			       "nodelist.node = (none): there must be 1 to %d nodes: a quorum "
 			       "device needs a node list",
 			       NODES_MAX);
-	if (own == NULL && position != NULL) {
+	if (own == nullptr && position != nullptr) {
 		(void)snprintf(p->section, sizeof(p->section), "%s", position);
 		own = config_text(p, KEY_node_id);
 	}
-	if (own != NULL && number_read(own, UINT32_MAX, &id))
+	if (own != nullptr && number_read(own, UINT32_MAX, &id))
 		p->c->own_node_id = (uint32_t)id;
 	return wrong_id;
 }
@@ -89,9 +89,9 @@ static uint64_t config_totem_number(const struct config_items *items, const char
 
 	(void)snprintf(key, sizeof(key), "runtime.config.totem.%s", name);
 	text = config_find(items, key);
-	if (text == NULL)
+	if (text == nullptr)
 		text = config_find(items, key + strlen("runtime.config."));
-	return text != NULL && number_read(text, CONFIG_MS_MAX, &n) ? n : fallback;
+	return text != nullptr && number_read(text, CONFIG_MS_MAX, &n) ? n : fallback;
 }
 
 /* With heartbeat_failures_allowed, totem has a second timer for the token (corosync.conf(5)). Totem

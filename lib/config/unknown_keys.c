@@ -43,7 +43,8 @@ static uint32_t stray_distance(const char *a, const char *b)
 	return row[lb];
 }
 
-/* returns: the last component of name if name and key are in the same section, otherwise NULL. */
+/* returns: the last component of name if name and key are in the same section, otherwise
+ * nullptr. */
 static const char *stray_sibling(const char *name, const char *key)
 {
 	const char *word = strrchr(name, '.') + 1;
@@ -52,23 +53,23 @@ static const char *stray_sibling(const char *name, const char *key)
 		if (*name == '*')
 			key += strcspn(key, ".");
 		else if (*name != *key++)
-			return NULL;
+			return nullptr;
 	}
-	return strchr(key, '.') == NULL ? word : NULL;
+	return strchr(key, '.') == nullptr ? word : nullptr;
 }
 
-/* returns: the entry of the key in config_keys, or NULL if the key is unknown. */
+/* returns: the entry of the key in config_keys, or nullptr if the key is unknown. */
 static const struct config_key *stray_find(const char *key)
 {
 	const char *last = strrchr(key, '.') + 1;
 
 	FOR_EACH_KEY (k) {
-		const char *word = k->name != NULL ? stray_sibling(k->name, key) : NULL;
+		const char *word = k->name != nullptr ? stray_sibling(k->name, key) : nullptr;
 
-		if (word != NULL && fnmatch(word, last, 0) == 0)
+		if (word != nullptr && fnmatch(word, last, 0) == 0)
 			return k;
 	}
-	return NULL;
+	return nullptr;
 }
 
 /* returns: hint, which names a similar key of the same section, or is empty. */
@@ -79,9 +80,9 @@ static const char *stray_hint(const char *key, char hint[STRAY_HINT_SIZE])
 
 	hint[0] = 0;
 	FOR_EACH_KEY (k) {
-		const char *word = k->name != NULL ? stray_sibling(k->name, key) : NULL;
+		const char *word = k->name != nullptr ? stray_sibling(k->name, key) : nullptr;
 
-		if (word != NULL && !(k->flags & KEY_RESERVED) &&
+		if (word != nullptr && !(k->flags & KEY_RESERVED) &&
 		    stray_distance(last, word) < nearest) {
 			nearest = stray_distance(last, word);
 			(void)snprintf(hint, STRAY_HINT_SIZE, "; did you mean %s?", word);
@@ -107,13 +108,13 @@ void config_check_keys(struct config_parser *p)
 		if (!stray_begins(i->key, QARB))
 			continue;
 		k = stray_find(i->key);
-		if (k != NULL) {
+		if (k != nullptr) {
 			if (k->flags & KEY_RESERVED)
 				config_problem(p->problems,
 					       "%s = %s: not available in this version: remove it",
 					       i->key, i->value);
 		} else if (!stray_begins(i->key, section[s]) ||
-			   strchr(i->key + strlen(section[s]), '.') != NULL) {
+			   strchr(i->key + strlen(section[s]), '.') != nullptr) {
 			config_problem(p->problems,
 				       "%s = %s: unknown key; it must be listed in qarb.conf(5)%s",
 				       i->key, i->value, stray_hint(i->key, hint));
@@ -142,10 +143,10 @@ static void stray_warn_of_key(const struct config_item *item, struct config_prob
 	char hint[STRAY_HINT_SIZE];
 
 	(void)snprintf(moved, sizeof(moved), QARB "%s", item->key + strlen(DEVICE));
-	if (stray_find(moved) != NULL)
+	if (stray_find(moved) != nullptr)
 		config_problem(w, "%s = %s: has no effect there; it belongs in the section qarb",
 			       item->key, item->value);
-	else if (stray_find(item->key) == NULL)
+	else if (stray_find(item->key) == nullptr)
 		config_problem(w, "%s = %s: has no effect, because there is no such key%s",
 			       item->key, item->value, stray_hint(item->key, hint));
 }
@@ -182,18 +183,18 @@ void config_warn_strays(const struct config_items *items, struct config_problems
 		const char *key = items->item[i].key;
 		const char *qarb = stray_begins(key, "qarb.") ? key : strstr(key, ".qarb.");
 		const char *why = "there is no such section";
-		const char *dot = NULL;
+		const char *dot = nullptr;
 
 		if (stray_begins(key, QARB) || stray_is_written_by_qarbd(key))
 			continue;
-		if (qarb == NULL && stray_is_of_model_net(items, key))
+		if (qarb == nullptr && stray_is_of_model_net(items, key))
 			continue;
-		if (qarb != NULL) {
+		if (qarb != nullptr) {
 			dot = strchr(qarb + 1, '.');
 			why = "it must be inside quorum.device";
 		} else if (stray_begins(key, DEVICE)) {
 			dot = strchr(key + strlen(DEVICE), '.');
-			if (dot == NULL)
+			if (dot == nullptr)
 				stray_warn_of_key(&items->item[i], warnings);
 			else if (stray_begins(key, DEVICE "net."))
 				why = "only corosync-qdevice reads it";
@@ -201,7 +202,7 @@ void config_warn_strays(const struct config_items *items, struct config_problems
 				why = "only corosync-qdevice reads it; qarbctl convert translates "
 				      "its checks";
 		}
-		if (dot != NULL)
+		if (dot != nullptr)
 			stray_warn_of_section(items, key, (size_t)(dot - key), why, warnings);
 	}
 }

@@ -15,7 +15,7 @@ static void warn_of_wait_for_all(struct config_parser *p, const struct policy *y
 {
 	const char *wait = config_text(p, KEY_wait_for_all);
 
-	if (wait == NULL || strcmp(wait, "0") == 0)
+	if (wait == nullptr || strcmp(wait, "0") == 0)
 		return;
 	if (!policy_has_slots(y) && y->algorithm == ALGORITHM_LMS)
 		return;
@@ -56,7 +56,7 @@ static void warn_of_votes(struct config_parser *p, const struct config *c)
 				"decides anything; run 'qarbctl set algorithm=lms' to let a last "
 				"node go on, or 'qarbctl remove --no-device'",
 				total);
-	if (config_text(p, KEY_expected_votes) != NULL)
+	if (config_text(p, KEY_expected_votes) != nullptr)
 		config_complain(p, KEY_expected_votes, "leave it out, because corosync derives it");
 	warn_of_wait_for_all(p, &c->policy);
 	if (c->nodes.count == 1)
@@ -73,8 +73,8 @@ static void warn_of_names(struct config_parser *p, const struct config *c)
 		const char *given = config_text(p, KEY_node_name),
 			   *id = config_text(p, KEY_node_id);
 
-		if (given == NULL || given[0] == 0)
-			sentence_add(ids, "%s%s", ids[0] != 0 ? "," : "", id != NULL ? id : "?");
+		if (given == nullptr || given[0] == 0)
+			sentence_add(ids, "%s%s", ids[0] != 0 ? "," : "", id != nullptr ? id : "?");
 		else if (!name_is_valid(given))
 			config_complain(p, KEY_node_name,
 					"a node with this name cannot be evicted; use a name of at "
@@ -85,7 +85,7 @@ static void warn_of_names(struct config_parser *p, const struct config *c)
 		config_problem(p->problems,
 			       "nodelist.node.name = (not given): node%s %s cannot be evicted; set "
 			       "the name that Pacemaker uses for the node (crm_node -n)",
-			       strchr(ids, ',') != NULL ? "s" : "", ids);
+			       strchr(ids, ',') != nullptr ? "s" : "", ids);
 }
 
 /* A name or number in a command must identify exactly one node. */
@@ -145,7 +145,7 @@ static void warn_of_arbiters(const struct config_items *items, const struct conf
 {
 	const char *tie = config_find(items, DEVICE "net.tie_breaker");
 	bool net_with_slots = c->model_net && policy_has_slots(&c->policy);
-	bool bars_qdevice = tie != NULL && strcmp(tie, "qarb") == 0;
+	bool bars_qdevice = tie != nullptr && strcmp(tie, "qarb") == 0;
 	uint32_t count = c->policy.arbiter_count;
 
 	if (count == 0)
@@ -164,7 +164,7 @@ static void warn_of_arbiters(const struct config_items *items, const struct conf
 			DEVICE
 			"net.tie_breaker = %s: a node that runs corosync-qdevice could get a "
 			"second quorum from the qnetd; set it to qarb, which that program refuses",
-			tie != NULL ? tie : "(not given)");
+			tie != nullptr ? tie : "(not given)");
 }
 
 /* The longest time from the death of a node to the vote: one interval until the next read, the
@@ -191,10 +191,10 @@ static const char *warn_unless_waiting(const struct policy *y)
 static bool warn_of_missing_times(const struct config_items *items, const struct policy *y,
 				  unsigned long long takeover, struct config_problems *w)
 {
-	bool timeout = config_find(items, DEVICE "timeout") != NULL;
+	bool timeout = config_find(items, DEVICE "timeout") != nullptr;
 	char harm[SENTENCE_SIZE] = "";
 
-	if (timeout && config_find(items, DEVICE "sync_timeout") != NULL)
+	if (timeout && config_find(items, DEVICE "sync_timeout") != nullptr)
 		return false;
 	if (warn_decided_ms(y) > timing_quorum_kept_ms(y))
 		sentence_add(harm, ", and %sa survivor can lose quorum", warn_unless_waiting(y));
@@ -323,7 +323,7 @@ static void warn_of_links(const struct config_items *items, const struct config 
 {
 	enum { TOKEN_MS = 1000, INTERVAL_MS = 250, TIMEOUT_MS = 1000 };
 	const char *transport = config_find(items, "totem.transport");
-	bool knet = transport == NULL || strcmp(transport, "knet") == 0;
+	bool knet = transport == nullptr || strcmp(transport, "knet") == 0;
 	uint32_t half_ms = c->policy.token_ms / 2;
 	uint64_t n = 0;
 
@@ -375,7 +375,7 @@ void config_warn(const struct config_items *items, const struct config *c,
 	if (items->twice[0] != 0)
 		config_problem(warnings, "%s = %s: given twice, and only the last one counts; %s",
 			       items->twice, config_find(items, items->twice),
-			       strstr(items->twice, ".arbiter.") != NULL
+			       strstr(items->twice, ".arbiter.") != nullptr
 				       ? "two arbiters need two names"
 				       : "delete the old key or the old section");
 	config_warn_strays(items, warnings);

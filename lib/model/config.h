@@ -63,7 +63,7 @@ static inline uint32_t nodelist_find(const struct nodelist *nodes, uint32_t node
 
 /* The part of the configuration that the core needs. */
 struct policy {
-#define POLICY(type, member, ...) __typeof__(type) member;
+#define POLICY(type, member, ...) typeof(type) member;
 #define CONFIG(...)
 #define KEY(...)
 #include "model/config_keys.def"
@@ -164,7 +164,7 @@ enum scheduler { SCHEDULER_RR = 0, SCHEDULER_FIFO, SCHEDULER_OTHER };
 struct config {
 	struct policy policy;
 #define POLICY(...)
-#define CONFIG(type, member, ...) __typeof__(type) member;
+#define CONFIG(type, member, ...) typeof(type) member;
 #define KEY(...)
 #include "model/config_keys.def"
 	uint32_t self_fence_count;

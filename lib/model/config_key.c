@@ -6,8 +6,8 @@
 
 #include "base/util.h"
 
-_Static_assert(offsetof(struct config, policy) == 0, "one offset serves both structs");
-_Static_assert(sizeof(enum algorithm) == sizeof(uint32_t), "enums are copied as uint32_t");
+static_assert(offsetof(struct config, policy) == 0, "one offset serves both structs");
+static_assert(sizeof(enum algorithm) == sizeof(uint32_t), "enums are copied as uint32_t");
 
 #define LIST(...) ((const char *const[]){ __VA_ARGS__ })
 #define WORDS(...) .words = LIST(__VA_ARGS__), .word_count = ARRAY_SIZE(LIST(__VA_ARGS__))

@@ -54,7 +54,7 @@ bool fencings_add(struct fencings *f, const struct fencing_seen *seen)
 
 static const char *text_of(const char *const *texts, uint32_t count, uint32_t i)
 {
-	return i < count && texts[i] != NULL ? texts[i] : "?";
+	return i < count && texts[i] != nullptr ? texts[i] : "?";
 }
 
 const char *evict_gate_text(enum evict_gate gate)

@@ -6,7 +6,6 @@
 #ifndef QARB_MODEL_HOSTLIFE_H
 #define QARB_MODEL_HOSTLIFE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { HOSTLIFE_TAG_BITS = 24, HOSTLIFE_RANDOM_BITS = 64 - HOSTLIFE_TAG_BITS };

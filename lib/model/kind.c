@@ -12,7 +12,7 @@ const struct arbiter_kind arbiter_kinds[ARBITER_TYPE_COUNT] = { ARBITER_KINDS(SL
 const struct arbiter_kind *kind_of(const char *device)
 {
 	FOR_EACH_KIND (k) {
-		for (size_t i = 0; i < ARRAY_SIZE(k->schemes) && k->schemes[i] != NULL; i++)
+		for (size_t i = 0; i < ARRAY_SIZE(k->schemes) && k->schemes[i] != nullptr; i++)
 			if (strncmp(device, k->schemes[i], strlen(k->schemes[i])) == 0)
 				return k;
 	}
@@ -37,7 +37,7 @@ const struct arbiter_kind *kind_named(const char *name)
 		if (strcmp(name, k->name) == 0)
 			return k;
 	}
-	return NULL;
+	return nullptr;
 }
 
 void kind_add_to_policy(const struct arbiter_kind *kind, uint32_t arbiter, struct policy *p)

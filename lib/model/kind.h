@@ -84,7 +84,7 @@ const struct arbiter_kind *kind_of(const char *device);
 const struct arbiter_kind *kind_of_word(const char *word);
 /* returns: the word as a value of its kind's key. */
 const char *kind_key_value(const char *word);
-/* returns: the kind with this name, or NULL. */
+/* returns: the kind with this name, or nullptr. */
 const struct arbiter_kind *kind_named(const char *name);
 
 /* Store the abilities of one arbiter that the core needs. */

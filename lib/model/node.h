@@ -7,7 +7,6 @@
 #ifndef QARB_MODEL_NODE_H
 #define QARB_MODEL_NODE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "model/limits.h"

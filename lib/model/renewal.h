@@ -3,7 +3,6 @@
 #ifndef QARB_MODEL_RENEWAL_H
 #define QARB_MODEL_RENEWAL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "model/limits.h"

@@ -89,7 +89,7 @@ static bool try_to_begin(struct decree *d, const struct decree_facts *f)
 	if (ring_none(&f->view->ring))
 		return false;
 	begins = !f->rival_won && (is_requested(d, f) || is_reported(d, f));
-	d->reported = (struct decree_scope){ 0 };
+	d->reported = (struct decree_scope){};
 	if (begins) {
 		d->needed_ms = f->now_ms;
 		renew(d, f);
@@ -119,7 +119,7 @@ bool decree_run(struct decree *d, const struct decree_facts *f, enum log_event_i
 	if (is_needed(f) || is_requested(d, f))
 		d->needed_ms = f->now_ms;
 	if (must_end(d, f, news)) {
-		*d = (struct decree){ 0 };
+		*d = (struct decree){};
 		return true;
 	}
 	renew(d, f);

@@ -90,7 +90,7 @@ void feed_start(struct feed *f, const struct heuristics *h, const struct voter_r
 {
 	/* Until the checks have results, report the node as fit with a score of 0. That score tells
 	 * the core that the checks have not passed yet. */
-	if (h != NULL && h->count != 0) {
+	if (h != nullptr && h->count != 0) {
 		struct fitness pending = { .known = true,
 					   .fit = true,
 					   .run_ms = fitness_run_ms(h) };

@@ -61,8 +61,8 @@ struct feed {
  * feed_watchdog(). */
 void feed_config(struct feed *f, const struct policy *policy, const struct nodelist *nodes,
 		 bool short_lease, uint32_t watchdog_timeout_ms);
-/* in: h, the configured checks, or NULL; left, what the previous decider left published (all zero
- * at the first start). */
+/* in: h, the configured checks, or nullptr; left, what the previous decider left published (all
+ * zero at the first start). */
 void feed_start(struct feed *f, const struct heuristics *h, const struct voter_report *r,
 		const struct publication *left);
 void feed_corosync(struct feed *f, const struct voter_report *r);

@@ -38,7 +38,7 @@ static void gather_follow_totem(struct gather *g, const struct gather_facts *f)
 	g->ring = f->voter.ring;
 	g->counts = f->counts;
 	if (f->counts.commits != before.commits || f->counts.gathers < before.gathers) {
-		*w = (struct gather_wait){ 0 };
+		*w = (struct gather_wait){};
 		return;
 	}
 	/* A ring may have broken again between two steps. Then only the joins show it. */

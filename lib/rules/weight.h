@@ -9,8 +9,8 @@
 /* Set or renew a weight. It expires after lease_ms, or never if that is 0. The last call counts,
  * even if it makes the weight expire earlier.
  * returns: RC_OK; RC_BADVALUE for a bad name or lease_ms; RC_TOOSMALL if the table is full. */
-RC_MUST_CHECK enum rc weight_table_set(struct weight_table *t, const char *name, uint32_t weight,
-				       uint32_t lease_ms, uint64_t now_ms);
+enum rc weight_table_set(struct weight_table *t, const char *name, uint32_t weight,
+			 uint32_t lease_ms, uint64_t now_ms);
 /* returns: whether the name was in the table. */
 bool weight_table_clear(struct weight_table *t, const char *name);
 /* Remove one expired weight and copy it to `gone`. returns: false if none has expired. */

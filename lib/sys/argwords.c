@@ -22,7 +22,7 @@ const char *argwords_split(const char *text, char *buffer, size_t size,
 		if (count == ARGWORDS_MAX)
 			return "it has too many words";
 		word[count++] = buffer;
-		for (; *text != 0 && (quote != 0 || strchr(BLANKS, *text) == NULL); text++) {
+		for (; *text != 0 && (quote != 0 || strchr(BLANKS, *text) == nullptr); text++) {
 			bool escape = *text == '\\' && quote != '\'' &&
 				      (quote == 0 || text[1] == '"' || text[1] == '\\');
 
@@ -37,10 +37,10 @@ const char *argwords_split(const char *text, char *buffer, size_t size,
 		}
 		*buffer++ = 0;
 	}
-	word[count] = NULL;
+	word[count] = nullptr;
 	if (quote != 0)
 		return "a quote is not closed";
-	return count == 0 || word[0][0] == 0 ? "the program is missing" : NULL;
+	return count == 0 || word[0][0] == 0 ? "the program is missing" : nullptr;
 }
 
 void argwords_append(char *line, size_t size, const char *word)
@@ -69,7 +69,7 @@ static const char *take_exec_word(const char *text, char *word)
 		if (*text == '"')
 			quoted = !quoted;
 		else if (*text == '\\' && text[1] != 0 &&
-			 (!quoted || strchr("\"\\", text[1]) != NULL))
+			 (!quoted || strchr("\"\\", text[1]) != nullptr))
 			*word++ = *++text;
 		else if (*text != '\\' || text[1] != 0)
 			*word++ = *text;
@@ -84,14 +84,14 @@ static void append_exec_word(char *line, size_t size, const char *word)
 {
 	size_t n = strlen(line);
 
-	if (strchr(word, '\'') == NULL) {
+	if (strchr(word, '\'') == nullptr) {
 		argwords_append(line, size, word);
 		return;
 	}
 	n += (size_t)snprintf(line + n, size - n, "%s\"", n != 0 ? " " : "");
 	for (; *word != 0 && n < size; word++)
 		n += (size_t)snprintf(line + n, size - n,
-				      strchr("\"\\", *word) != NULL ? "\\%c" : "%c", *word);
+				      strchr("\"\\", *word) != nullptr ? "\\%c" : "%c", *word);
 	if (n < size)
 		(void)snprintf(line + n, size - n, "\"");
 }
@@ -105,7 +105,7 @@ bool argwords_from_qdevice(const char *command, char *line, size_t size)
 	CHECK(strlen(command) < CHECK_PROGRAM_SIZE);
 	line[0] = 0;
 	command = take_exec_word(command, word);
-	has_path = word[0] == 0 || strchr(word, '/') != NULL;
+	has_path = word[0] == 0 || strchr(word, '/') != nullptr;
 	/* An empty word ends the command. A relative path begins in the root directory. */
 	for (bool first = true; word[0] != 0; first = false) {
 		append_exec_word(line, size, first && word[0] != '/' && has_path ? path : word);

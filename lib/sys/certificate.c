@@ -28,13 +28,13 @@ bool certificate_read_expiry(const char *path, struct certificate_expiry *expiry
 	if (gnutls_x509_crt_import(certificate, &data, GNUTLS_X509_FMT_PEM) == 0)
 		until = gnutls_x509_crt_get_expiration_time(certificate);
 	gnutls_x509_crt_deinit(certificate);
-	if (until == -1 || gmtime_r(&until, &tm) == NULL)
+	if (until == -1 || gmtime_r(&until, &tm) == nullptr)
 		return false;
 	expiry->time_s = until;
 	return strftime(expiry->date, sizeof(expiry->date), "%Y-%m-%d", &tm) != 0;
 }
 
-static _Thread_local struct certificate_check *thread_check;
+static thread_local struct certificate_check *thread_check;
 
 static int verify_server(gnutls_session_t session)
 {
@@ -60,9 +60,9 @@ static int verify_server(gnutls_session_t session)
 		if (check->passed)
 			return 0;
 	}
-	for (size_t i = 0; i < ARRAY_SIZE(faults) && check->fault == NULL; i++)
-		check->fault = (status & faults[i].status) != 0 ? faults[i].fault : NULL;
-	if (check->fault == NULL)
+	for (size_t i = 0; i < ARRAY_SIZE(faults) && check->fault == nullptr; i++)
+		check->fault = (status & faults[i].status) != 0 ? faults[i].fault : nullptr;
+	if (check->fault == nullptr)
 		check->fault = "is invalid";
 	return GNUTLS_E_CERTIFICATE_VERIFICATION_ERROR;
 }
@@ -70,18 +70,17 @@ static int verify_server(gnutls_session_t session)
 /* libnbd checks only a name that it has looked up itself, which blocks. It also sends that name to
  * the server, which rejects an IPv6 address. It does not expose its TLS session, but GnuTLS shows
  * each session to every registered extension. This one adds nothing to the handshake. */
-static int meet_session(gnutls_session_t session, gnutls_buffer_t data)
+static int meet_session(gnutls_session_t session, gnutls_buffer_t)
 {
-	(void)data;
-	if (thread_check != NULL)
+	if (thread_check != nullptr)
 		gnutls_session_set_verify_function(session, verify_server);
 	return 0;
 }
 
 static void register_extension(void)
 {
-	(void)gnutls_ext_register("qarb", CERTIFICATE_EXTENSION, GNUTLS_EXT_APPLICATION, NULL,
-				  meet_session, NULL, NULL, NULL);
+	(void)gnutls_ext_register("qarb", CERTIFICATE_EXTENSION, GNUTLS_EXT_APPLICATION, nullptr,
+				  meet_session, nullptr, nullptr, nullptr);
 }
 
 void certificate_check_servers(struct certificate_check *check)

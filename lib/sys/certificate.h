@@ -3,7 +3,6 @@
 #ifndef QARB_SYS_CERTIFICATE_H
 #define QARB_SYS_CERTIFICATE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct certificate_expiry {
@@ -23,7 +22,8 @@ struct certificate_check {
 	/* DNS names or IP addresses, of which the certificate must have one; the rest are empty */
 	char name[CERTIFICATE_NAMES_MAX][CERTIFICATE_NAME_SIZE];
 	bool passed;
-	const char *fault; /* completes "the certificate ..."; NULL unless the check has failed */
+	const char
+		*fault; /* completes "the certificate ..."; nullptr unless the check has failed */
 };
 
 /* Apply this check in the TLS handshakes that a library runs in this thread. Every thread must call

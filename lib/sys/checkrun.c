@@ -71,7 +71,7 @@ static void checkrun_reset(void)
 		(void)!write(fd, "0", 1);
 		(void)close(fd);
 	}
-	(void)sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){ 0 });
+	(void)sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){});
 	checkrun_limit(RLIMIT_STACK, CHECKRUN_STACK);
 	checkrun_limit(RLIMIT_CORE, 0);
 }
@@ -102,9 +102,10 @@ static void checkrun_environment(const struct run *r)
 		(void)setenv("LC_ALL", "C.UTF-8", 1);
 		(void)setenv("HOME", "/", 1);
 	}
-	if (r->extra_env == NULL)
+	if (r->extra_env == nullptr)
 		(void)setenv("QARB_CHECK", r->c->name, 1);
-	for (const char *const *extra = r->extra_env; extra != NULL && *extra != NULL; extra++)
+	for (const char *const *extra = r->extra_env; extra != nullptr && *extra != nullptr;
+	     extra++)
 		(void)putenv((char *)(uintptr_t)*extra);
 }
 
@@ -175,16 +176,16 @@ static void checkrun_kill_children(void)
 
 	(void)snprintf(path, sizeof(path), "/proc/self/task/%d/children", (int)getpid());
 	f = fopen(path, "re");
-	while (f != NULL && fscanf(f, "%d", &pid) == 1)
+	while (f != nullptr && fscanf(f, "%d", &pid) == 1)
 		(void)kill(pid, SIGKILL);
-	if (f != NULL)
+	if (f != nullptr)
 		(void)fclose(f);
 }
 
 static bool checkrun_all_ended(struct run *r)
 {
 	checkrun_reap(r);
-	return waitpid(-1, NULL, WNOHANG) < 0 && errno == ECHILD;
+	return waitpid(-1, nullptr, WNOHANG) < 0 && errno == ECHILD;
 }
 
 /* Kill all descendants and wait until they are gone. A process that is blocked in the kernel, for
@@ -255,7 +256,7 @@ static void checkrun_wait(struct run *r)
 static bool checkrun_fork(struct run *r)
 {
 	struct child_options options = { .prepare = checkrun_prepare };
-	const char *const shell[] = { "/bin/sh", "-c", r->c->program, NULL };
+	const char *const shell[] = { "/bin/sh", "-c", r->c->program, nullptr };
 	char buffer[CHECK_PROGRAM_SIZE];
 	char *word[ARGWORDS_MAX + 1];
 	sigset_t child;
@@ -272,13 +273,13 @@ static bool checkrun_fork(struct run *r)
 	(void)umask(022);
 	(void)sigemptyset(&child);
 	(void)sigaddset(&child, SIGCHLD);
-	(void)sigprocmask(SIG_BLOCK, &child, NULL);
+	(void)sigprocmask(SIG_BLOCK, &child, nullptr);
 	(void)prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0);
 	r->signal_fd = signalfd(-1, &child, SFD_NONBLOCK | SFD_CLOEXEC);
 	if (r->signal_fd < 0 || chdir("/") != 0)
 		return false;
 	errno = EINVAL;
-	if (!r->c->shell && argwords_split(r->c->program, buffer, sizeof(buffer), word) != NULL)
+	if (!r->c->shell && argwords_split(r->c->program, buffer, sizeof(buffer), word) != nullptr)
 		return false;
 	r->pid = child_start(r->c->shell ? shell : (const char *const *)word, &options,
 			     &r->output_fd, &r->failed_fd);
@@ -291,7 +292,7 @@ static void checkrun_send(struct check_outcome outcome)
 	(void)!write(CHECKRUN_FD, &outcome, sizeof(outcome));
 }
 
-static _Noreturn void checkrun_run(struct run *r)
+[[noreturn]] static void checkrun_run(struct run *r)
 {
 	r->start_ms = clock_now_ms();
 	(void)prctl(PR_SET_NAME, "qarbd-check", 0, 0, 0);
@@ -355,7 +356,7 @@ bool checkrun_take(struct checkrun *r, struct check_outcome *outcome)
 	if (n < 0 && (errno == EAGAIN || errno == EINTR))
 		return false;
 	/* The runner has closed its pipe, so it is exiting and waitpid() does not block. */
-	(void)waitpid(r->pid, NULL, 0);
+	(void)waitpid(r->pid, nullptr, 0);
 	checkrun_drop(r);
 	if (r->outcome_taken)
 		return false;

@@ -18,8 +18,8 @@ enum { ARGWORDS_MAX = CHECK_PROGRAM_SIZE / 2 };
 
 /* Split a command line into words, with the quoting rules of sh. Nothing is expanded.
  * in: buffer, which must be larger than the text.
- * out: word, pointers into buffer, ended by NULL.
- * returns: NULL, or why the text is not a command line. */
+ * out: word, pointers into buffer, ended by nullptr.
+ * returns: nullptr, or why the text is not a command line. */
 const char *argwords_split(const char *text, char *buffer, size_t size,
 			   char *word[ARGWORDS_MAX + 1]);
 /* Append a word to a line. Quote it so that argwords_split() and sh both take it literally. */
@@ -35,8 +35,8 @@ struct checkrun {
 	bool outcome_taken;
 };
 
-/* in: extra_env, "NAME=value" strings ended by NULL. If it is NULL, QARB_CHECK is set to the name
- * of the check.
+/* in: extra_env, "NAME=value" strings ended by nullptr. If it is nullptr, QARB_CHECK is set to the
+ * name of the check.
  * out: r.
  * returns: whether the check was started; if not, errno has the reason. */
 bool checkrun_start(const struct check_config *c, const char *const *extra_env, struct checkrun *r);

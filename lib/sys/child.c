@@ -32,32 +32,33 @@ struct child {
 static pid_t parent;
 
 /* Runs in the child. in: failed, gets errno if the program cannot be executed. */
-static _Noreturn void child_exec(char **argv, const struct child_options *o, int output, int failed)
+[[noreturn]] static void child_exec(char **argv, const struct child_options *o, int output,
+				    int failed)
 {
 	int null = open("/dev/null", O_RDWR | O_CLOEXEC);
 	int errors = o->error_fd != 0 ? o->error_fd : output;
 	int code = 0;
 	sigset_t none;
 
-	if (o->interrupt != NULL)
+	if (o->interrupt != nullptr)
 		(void)setpgid(0, 0);
 	/* Blocked and ignored signals are inherited. */
 	(void)sigemptyset(&none);
-	(void)sigprocmask(SIG_SETMASK, &none, NULL);
+	(void)sigprocmask(SIG_SETMASK, &none, nullptr);
 	(void)signal(SIGPIPE, SIG_DFL);
 	(void)signal(SIGXFSZ, SIG_DFL);
-	if (o->prepare != NULL)
+	if (o->prepare != nullptr)
 		o->prepare();
 	if (null >= 0 && (o->input_fd == 0 || dup2(o->input_fd, STDIN_FILENO) >= 0) &&
 	    dup2(o->drop_stdout ? null : output, STDOUT_FILENO) >= 0 &&
 	    dup2(o->drop_stderr ? null : errors, STDERR_FILENO) >= 0) {
-		if (o->function != NULL) {
+		if (o->function != nullptr) {
 			(void)close(failed);
 			(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
 			/* No signal comes if the parent has died since the fork. */
 			if (getppid() != parent)
 				_exit(127);
-			while (argv[code] != NULL)
+			while (argv[code] != nullptr)
 				code++;
 			code = o->function(code, argv);
 			(void)fflush(stdout);
@@ -90,8 +91,8 @@ pid_t child_start(const char *const argv[], const struct child_options *o, int *
 	/* If SIGCHLD is ignored, waitpid() returns no status. */
 	(void)signal(SIGCHLD, SIG_DFL);
 	/* Without an exec, the child would write the parent's buffered output a second time. */
-	if (o->function != NULL)
-		(void)fflush(NULL);
+	if (o->function != nullptr)
+		(void)fflush(nullptr);
 	if (pipe2(output, O_CLOEXEC) != 0)
 		return -1;
 	(void)fcntl(output[0], F_SETFL, O_NONBLOCK);
@@ -154,11 +155,11 @@ static bool child_wait(struct child *c, uint64_t end_ms, bool interruptible, int
 /* returns: as child_run(). */
 static int child_finish(struct child *c)
 {
-	bool has_group = c->o->interrupt != NULL;
+	bool has_group = c->o->interrupt != nullptr;
 	int status = 0;
 	int code;
 
-	if (c->o->slow_note != NULL)
+	if (c->o->slow_note != nullptr)
 		c->note_ms = clock_now_ms() + CHILD_NOTE_MS;
 	if (child_wait(c, clock_now_ms() + c->o->timeout_ms, has_group, &status))
 		return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
@@ -180,7 +181,7 @@ int child_run(const char *const argv[], const struct child_options *o, char **ou
 	size_t size;
 	ssize_t n;
 
-	*output = NULL;
+	*output = nullptr;
 	c.pid = child_start(argv, o, &c.fd, &failed);
 	if (c.pid < 0)
 		return CHILD_NOT_RUN;
@@ -188,11 +189,11 @@ int child_run(const char *const argv[], const struct child_options *o, char **ou
 		n = read(failed, &error, sizeof(error));
 	while (n < 0 && errno == EINTR);
 	if (n > 0) {
-		while (waitpid(c.pid, NULL, 0) < 0 && errno == EINTR)
+		while (waitpid(c.pid, nullptr, 0) < 0 && errno == EINTR)
 			continue;
 	} else {
 		c.text = open_memstream(output, &size);
-		if (c.text == NULL)
+		if (c.text == nullptr)
 			abort();
 		code = child_finish(&c);
 		if (ferror(c.text) != 0 || fclose(c.text) != 0)
@@ -210,7 +211,7 @@ void child_search_sbin(void)
 	const char *path = getenv("PATH");
 	char *longer;
 
-	if (asprintf(&longer, "%s:/usr/sbin", path != NULL ? path : "/usr/bin:/bin") >= 0) {
+	if (asprintf(&longer, "%s:/usr/sbin", path != nullptr ? path : "/usr/bin:/bin") >= 0) {
 		(void)setenv("PATH", longer, 1);
 		free(longer);
 	}
@@ -221,21 +222,21 @@ char *child_output_of(const char *const argv[], uint32_t timeout_ms)
 	const struct child_options options = { .prepare = child_search_sbin,
 					       .drop_stderr = true,
 					       .timeout_ms = timeout_ms };
-	char *output = NULL;
+	char *output = nullptr;
 
 	if (child_run(argv, &options, &output) == 0)
 		return output;
 	free(output);
-	return NULL;
+	return nullptr;
 }
 
 bool child_find_sibling(const char *name, char path[PATH_MAX])
 {
 	size_t size = strlen(name) + 1;
 	ssize_t length = readlink("/proc/self/exe", path, PATH_MAX - size);
-	char *slash = length > 0 ? memrchr(path, '/', (size_t)length) : NULL;
+	char *slash = length > 0 ? memrchr(path, '/', (size_t)length) : nullptr;
 
-	if (slash == NULL)
+	if (slash == nullptr)
 		return false;
 	memcpy(slash + 1, name, size);
 	return true;

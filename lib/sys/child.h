@@ -8,7 +8,6 @@
 
 #include <limits.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>
@@ -41,14 +40,14 @@ enum {
 };
 
 /* A child that is out of time gets SIGTERM, and SIGKILL 2 s later.
- * in: argv, ended by NULL; argv[0] is searched in PATH, and no shell is involved.
- * out: output, ended by NUL, for the caller to free; NULL if the child was not started.
+ * in: argv, ended by nullptr; argv[0] is searched in PATH, and no shell is involved.
+ * out: output, ended by NUL, for the caller to free; nullptr if the child was not started.
  * returns: the exit status, 128 plus the number of a fatal signal, or one of the codes above. */
 int child_run(const char *const argv[], const struct child_options *o, char **output);
 
 /* For child_options.prepare. The PATH of a monitoring system often lacks /usr/sbin. */
 void child_search_sbin(void);
-/* Run a program with that PATH. returns: its standard output, to be freed; NULL if it fails. */
+/* Run a program with that PATH. returns: its standard output, to be freed; nullptr if it fails. */
 char *child_output_of(const char *const argv[], uint32_t timeout_ms);
 
 /* Start a child as child_run() does, but wait for nothing, not even for the exec.

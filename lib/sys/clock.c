@@ -8,7 +8,7 @@ enum { CLOCK_ATTEMPTS = 10, CLOCK_PAUSE_US = 500 };
 
 static uint64_t clock_read_us(clockid_t clock)
 {
-	struct timespec t = { 0 };
+	struct timespec t = {};
 
 	(void)clock_gettime(clock, &t);
 	return (uint64_t)t.tv_sec * 1000000U + (uint64_t)t.tv_nsec / 1000U;

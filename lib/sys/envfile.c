@@ -10,13 +10,13 @@
 #define LINE_ENDS "\r\n"
 
 /* Copy text up to one of the `ends`. A backslash is dropped before one of the `escaped`, or before
- * anything if that is NULL. An escaped newline is dropped, too.
+ * anything if that is nullptr. An escaped newline is dropped, too.
  * in and out: to.  returns: the rest of the text, from that end on. */
 static const char *file_copy(const char *at, const char *ends, const char *escaped, char **to)
 {
-	for (; *at != 0 && strchr(ends, *at) == NULL; at++) {
+	for (; *at != 0 && strchr(ends, *at) == nullptr; at++) {
 		if (*at == '\\' && at[1] != 0 &&
-		    (escaped == NULL || strchr(escaped, at[1]) != NULL)) {
+		    (escaped == nullptr || strchr(escaped, at[1]) != nullptr)) {
 			at++;
 			if (*at == '\n')
 				continue;
@@ -41,9 +41,10 @@ static const char *file_take_value(const char *at, char *value)
 			at++;
 	}
 	unquoted = at;
-	at = file_copy(at, LINE_ENDS, NULL, &value);
+	at = file_copy(at, LINE_ENDS, nullptr, &value);
 	/* Blanks at the end are dropped, unless they are escaped. */
-	for (const char *last = at - 1; last > unquoted && strchr(BLANKS, *last) != NULL; last--) {
+	for (const char *last = at - 1; last > unquoted && strchr(BLANKS, *last) != nullptr;
+	     last--) {
 		if (last[-1] != '\\')
 			value--;
 	}

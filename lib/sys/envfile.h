@@ -3,8 +3,6 @@
 #ifndef QARB_SYS_ENVFILE_H
 #define QARB_SYS_ENVFILE_H
 
-#include <stdbool.h>
-
 enum { ENVFILE_SIZE = 16384 };
 
 /* in and out: text, which is shorter than ENVFILE_SIZE.  out: assignment, as NAME=value.

@@ -24,7 +24,7 @@ static void execenv_assign(char *assignment)
 {
 	const char *name = strsep(&assignment, "=");
 
-	if (assignment != NULL)
+	if (assignment != nullptr)
 		(void)setenv(name, assignment, 1);
 }
 
@@ -34,9 +34,9 @@ static void execenv_take_list(const char *list)
 	char buffer[ENVFILE_SIZE];
 	char *word[ARGWORDS_MAX + 1];
 
-	if (argwords_split(list, buffer, sizeof(buffer), word) != NULL)
+	if (argwords_split(list, buffer, sizeof(buffer), word) != nullptr)
 		return;
-	for (char **w = word; *w != NULL; w++)
+	for (char **w = word; *w != nullptr; w++)
 		execenv_assign(*w);
 }
 
@@ -54,22 +54,22 @@ static void execenv_take_file(const char *path)
 static void execenv_take_edits(const char *setting, void (*take)(const char *value))
 {
 	char text[ENVFILE_SIZE];
-	glob_t files = { 0 };
+	glob_t files = {};
 
-	(void)glob(EXECENV_UNIT, 0, NULL, &files);
-	(void)glob(EXECENV_UNIT ".d/*.conf", GLOB_APPEND, NULL, &files);
+	(void)glob(EXECENV_UNIT, 0, nullptr, &files);
+	(void)glob(EXECENV_UNIT ".d/*.conf", GLOB_APPEND, nullptr, &files);
 	for (size_t i = 0; i < files.gl_pathc; i++) {
 		char *rest = text;
 
 		execenv_read(files.gl_pathv[i], text);
-		for (char *continued = text; (continued = strstr(continued, "\\\n")) != NULL;)
+		for (char *continued = text; (continued = strstr(continued, "\\\n")) != nullptr;)
 			memset(continued, ' ', 2);
-		while (rest != NULL) {
+		while (rest != nullptr) {
 			char *value = strsep(&rest, "\r\n");
 			char *name = strsep(&value, "=");
 
 			name += strspn(name, " \t");
-			if (value != NULL && strcmp(strsep(&name, " \t"), setting) == 0)
+			if (value != nullptr && strcmp(strsep(&name, " \t"), setting) == 0)
 				take(value);
 		}
 	}

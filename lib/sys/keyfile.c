@@ -33,12 +33,12 @@ void keyfile_blank_invisible(char *line)
 					     "\x1a" };
 
 	for (size_t i = 0; i < ARRAY_SIZE(marks); i++) {
-		for (char *at = line; (at = strstr(at, marks[i])) != NULL;)
+		for (char *at = line; (at = strstr(at, marks[i])) != nullptr;)
 			memset(at, ' ', strlen(marks[i]));
 	}
 }
 
-/* in: line, without leading blanks. returns: NULL, or what is wrong with it. */
+/* in: line, without leading blanks. returns: nullptr, or what is wrong with it. */
 static const char *parse_key(const char *line, struct keyfile_key *key)
 {
 	size_t length = strcspn(line, ":");
@@ -70,14 +70,14 @@ static const char *parse_key(const char *line, struct keyfile_key *key)
 		return "the key is longer than 1024 digits";
 	memcpy(key->name, line, length);
 	key->size = (uint32_t)size;
-	return NULL;
+	return nullptr;
 }
 
 static void parse_file(const char *path, char *text,
 		       void (*see)(const struct keyfile_key *key, void *context), void *context,
 		       char *why)
 {
-	struct keyfile_key key = { 0 };
+	struct keyfile_key key = {};
 
 	for (uint32_t number = 1; *text != 0; number++) {
 		char *line = text, *end = text + strcspn(text, "\r\n");
@@ -90,7 +90,7 @@ static void parse_file(const char *path, char *text,
 		if (*line == 0 || *line == '#')
 			continue;
 		wrong = parse_key(line, &key);
-		if (wrong == NULL)
+		if (wrong == nullptr)
 			see(&key, context);
 		else if (why[0] == 0)
 			(void)snprintf(why, KEYFILE_WHY_SIZE, "%.255s:%u: %s", path, number, wrong);
@@ -101,7 +101,7 @@ static void parse_file(const char *path, char *text,
 	explicit_bzero(&key, sizeof(key));
 }
 
-/* in: cause, or NULL to explain the error number. */
+/* in: cause, or nullptr to explain the error number. */
 static bool refuse_file(const char *path, int error, const char *cause, char *why)
 {
 	if (error == EACCES)
@@ -110,7 +110,7 @@ static bool refuse_file(const char *path, int error, const char *cause, char *wh
 			       (unsigned int)geteuid());
 	else
 		(void)snprintf(why, KEYFILE_WHY_SIZE, "%.255s: %s", path,
-			       cause != NULL ? cause : strerror(error));
+			       cause != nullptr ? cause : strerror(error));
 	errno = error;
 	return false;
 }
@@ -125,17 +125,17 @@ bool keyfile_read(const char *path, void (*see)(const struct keyfile_key *key, v
 
 	why[0] = 0;
 	if (stat(path, &st) != 0)
-		return refuse_file(path, errno, NULL, why);
+		return refuse_file(path, errno, nullptr, why);
 	if (!S_ISREG(st.st_mode))
 		return refuse_file(path, EINVAL, "not a regular file", why);
 	if (st.st_size > KEYFILE_SIZE_MAX)
 		return refuse_file(path, EINVAL, "a key file must not be larger than 1 MiB", why);
 	text = calloc(1, (size_t)st.st_size + 1);
-	if (text == NULL)
-		return refuse_file(path, ENOMEM, NULL, why);
+	if (text == nullptr)
+		return refuse_file(path, ENOMEM, nullptr, why);
 	n = smallfile_read(AT_FDCWD, path, O_NONBLOCK, text, (size_t)st.st_size);
 	if (n < 0)
-		(void)refuse_file(path, errno, NULL, why);
+		(void)refuse_file(path, errno, nullptr, why);
 	else if (!keyfile_narrow(text, (size_t)n))
 		(void)refuse_file(path, EINVAL, "not a text file with keys of the form NAME:HEX",
 				  why);

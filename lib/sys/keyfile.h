@@ -7,7 +7,6 @@
 #ifndef QARB_SYS_KEYFILE_H
 #define QARB_SYS_KEYFILE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

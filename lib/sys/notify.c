@@ -16,7 +16,7 @@
 static bool notify_send(const char *path, const char *text)
 {
 	struct sockaddr_un a = { .sun_family = AF_UNIX };
-	size_t length = path != NULL ? strlen(path) : 0;
+	size_t length = path != nullptr ? strlen(path) : 0;
 	bool taken;
 	int fd;
 

@@ -2,14 +2,13 @@
 #include "sys/quote.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 
 /* A shell gives these characters no meaning. */
 static bool is_harmless(char c)
 {
-	return !isascii(c) || isalnum(c) || strchr("%+,-./:=@_", c) != NULL;
+	return !isascii(c) || isalnum(c) || strchr("%+,-./:=@_", c) != nullptr;
 }
 
 /* returns: what must stand before this character. */
@@ -18,7 +17,7 @@ static const char *escape_of(char c, enum quote_form form)
 	if (form == QUOTE_SINGLE)
 		return c == '\'' ? "'\\'" : "";
 	if (form == QUOTE_DOUBLE)
-		return strchr("\"$`\\", c) != NULL ? "\\" : "";
+		return strchr("\"$`\\", c) != nullptr ? "\\" : "";
 	return is_harmless(c) ? "" : "\\";
 }
 

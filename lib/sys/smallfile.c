@@ -26,20 +26,20 @@ ssize_t smallfile_read(int dir, const char *name, int flags, void *data, size_t 
 bool smallfile_read_line(const char *path, char *line, size_t size)
 {
 	ssize_t n = smallfile_read(AT_FDCWD, path, 0, line, size);
-	const char *newline = n > 0 ? memchr(line, '\n', (size_t)n) : NULL;
-	ssize_t length = newline != NULL ? newline - line : n;
+	const char *newline = n > 0 ? memchr(line, '\n', (size_t)n) : nullptr;
+	ssize_t length = newline != nullptr ? newline - line : n;
 	bool good = n > 0 && (size_t)length < size;
 
 	line[good ? length : 0] = 0;
 	return good;
 }
 
-/* Some filesystems refuse every chown(2). in: like, NULL for any owner. */
+/* Some filesystems refuse every chown(2). in: like, nullptr for any owner. */
 static bool smallfile_own(int fd, const struct stat *like)
 {
 	struct stat now;
 
-	if (like == NULL)
+	if (like == nullptr)
 		return true;
 	if (fstat(fd, &now) == 0 && now.st_uid == like->st_uid && now.st_gid == like->st_gid)
 		return true;
@@ -74,7 +74,7 @@ static bool smallfile_write(int dir, const char *name, const char *text, mode_t 
 
 bool smallfile_replace(int dir, const char *name, const char *text, mode_t mode)
 {
-	return smallfile_write(dir, name, text, mode, NULL);
+	return smallfile_write(dir, name, text, mode, nullptr);
 }
 
 bool smallfile_replace_like(int dir, const char *name, const char *text, const struct stat *like)
@@ -93,7 +93,7 @@ enum rc statefile_read(const char *dir, const char *name, char *line, size_t siz
 	is_complete = n > 0 && line[n - 1] == '\n';
 	while (n > 0 && isspace((unsigned char)line[n - 1]))
 		n--;
-	if (!is_complete || memchr(line, '\n', (size_t)n) != NULL) {
+	if (!is_complete || memchr(line, '\n', (size_t)n) != nullptr) {
 		line[0] = 0;
 		return RC_NOTFOUND;
 	}

@@ -3,7 +3,6 @@
 #ifndef QARB_SYS_SMALLFILE_H
 #define QARB_SYS_SMALLFILE_H
 
-#include <stdbool.h>
 #include <sys/stat.h>
 #include <sys/types.h>
 
@@ -31,8 +30,8 @@ bool smallfile_replace_like(int dir, const char *name, const char *text, const s
 /* Read a file of one line in the state directory. out: line, without the blanks, the CR
  * and the empty lines that an editor may have added at its end.
  * returns: RC_OK | RC_NOTFOUND: the file is missing, or is not exactly one line that fits. */
-RC_MUST_CHECK enum rc statefile_read(const char *dir, const char *name, char *line, size_t size);
+enum rc statefile_read(const char *dir, const char *name, char *line, size_t size);
 /* Replace the file atomically. returns: RC_OK | RC_IO: the file is unchanged. */
-RC_MUST_CHECK enum rc statefile_write(const char *dir, const char *name, const char *line);
+enum rc statefile_write(const char *dir, const char *name, const char *line);
 
 #endif

@@ -15,12 +15,12 @@ void tracefile_find(const char *dir, glob_t *files)
 {
 	char pattern[PATH_MAX];
 
-	*files = (glob_t){ 0 };
+	*files = (glob_t){};
 	/* trace-0.txt and trace-1.txt are from release 0.2.0. */
 	(void)snprintf(pattern, sizeof(pattern), "%s/trace-[01].txt", dir);
-	(void)glob(pattern, 0, NULL, files);
+	(void)glob(pattern, 0, nullptr, files);
 	(void)snprintf(pattern, sizeof(pattern), "%s/trace-[0-9]???????[0-9].txt", dir);
-	(void)glob(pattern, GLOB_APPEND, NULL, files);
+	(void)glob(pattern, GLOB_APPEND, nullptr, files);
 }
 
 void tracefile_visit(void (*visit)(void *user, const char *path), void *user)

@@ -42,7 +42,7 @@ bool bucketaddr_may_show(const char *text)
 		if (!skip(&at, "endpoint=") && !skip(&at, "region="))
 			return false;
 	}
-	return strchr(text, '@') == NULL && strchr(text, ';') == NULL;
+	return strchr(text, '@') == nullptr && strchr(text, ';') == nullptr;
 }
 
 /* These characters need no escape in a URL, and no client or store rewrites such a path. */
@@ -78,7 +78,7 @@ static const char *parse_names(const char **text, struct bucket_address *a)
 			     : "the bucket must be a name of 3 to 63 lower-case letters, digits, "
 			       "dots and dashes; a server goes into ?endpoint=";
 	if (!skip(text, "/"))
-		return NULL;
+		return nullptr;
 	if (!take(text, "?", LETTERS_AND_DIGITS "._-/", a->prefix, sizeof(a->prefix)) ||
 	    !prefix_allowed(a->prefix))
 		return "the prefix must be at most 127 letters, digits, dots, underscores, dashes "
@@ -86,7 +86,7 @@ static const char *parse_names(const char **text, struct bucket_address *a)
 	length = strlen(a->prefix);
 	if (length != 0 && a->prefix[length - 1] == '/')
 		a->prefix[length - 1] = 0;
-	return NULL;
+	return nullptr;
 }
 
 static bool parse_host(const char **text, struct bucket_address *a)
@@ -124,7 +124,7 @@ static const char *parse_endpoint(const char **text, struct bucket_address *a)
 	/* The endpoints that Azure's emulator prints end with the account. */
 	if (skip(text, "/") && a->api == BUCKET_AZURE && skip(text, a->account))
 		(void)skip(text, "/");
-	return strcspn(*text, "?&") == 0 ? NULL : bad_endpoint;
+	return strcspn(*text, "?&") == 0 ? nullptr : bad_endpoint;
 }
 
 static const char *parse_region(const char **text, struct bucket_address *a)
@@ -136,7 +136,7 @@ static const char *parse_region(const char **text, struct bucket_address *a)
 	if (!take(text, "?&", LETTERS_AND_DIGITS "_-", a->region, sizeof(a->region)) ||
 	    a->region[0] == 0)
 		return "the region must be a name such as eu-central-1";
-	return NULL;
+	return nullptr;
 }
 
 const char *bucketaddr_parse(const char *text, struct bucket_address *a)
@@ -153,7 +153,7 @@ const char *bucketaddr_parse(const char *text, struct bucket_address *a)
 		return "must be s3://BUCKET/PREFIX or azure://ACCOUNT/CONTAINER/PREFIX";
 	why = parse_names(&text, a);
 	/* A second question mark is as good as an ampersand, which a shell needs quoted. */
-	while (why == NULL && *text != 0) {
+	while (why == nullptr && *text != 0) {
 		text++;
 		if (skip(&text, "endpoint="))
 			why = parse_endpoint(&text, a);
@@ -165,7 +165,8 @@ const char *bucketaddr_parse(const char *text, struct bucket_address *a)
 
 bool bucketaddr_complete(struct bucket_address *a, const char *cluster_name)
 {
-	if (a->prefix[0] == 0 && strchr(cluster_name, '/') == NULL && prefix_allowed(cluster_name))
+	if (a->prefix[0] == 0 && strchr(cluster_name, '/') == nullptr &&
+	    prefix_allowed(cluster_name))
 		(void)snprintf(a->prefix, sizeof(a->prefix), "%s", cluster_name);
 	return a->prefix[0] != 0;
 }
@@ -199,7 +200,7 @@ static void place_s3(const struct bucket_address *a, struct bucket_place *p)
 	const char *region = a->region[0] != 0 ? a->region : "us-east-1";
 	const char *domain = strncmp(region, "cn-", 3) == 0 ? "amazonaws.com.cn" : "amazonaws.com";
 	/* Amazon's certificates do not cover a bucket with a dot as a part of the host name. */
-	bool in_host = a->host[0] == 0 && strchr(a->bucket, '.') == NULL;
+	bool in_host = a->host[0] == 0 && strchr(a->bucket, '.') == nullptr;
 
 	(void)snprintf(p->region, sizeof(p->region), "%s", region);
 	if (a->host[0] == 0)

@@ -10,7 +10,6 @@
 #ifndef QARB_WIRE_BUCKETADDR_H
 #define QARB_WIRE_BUCKETADDR_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -45,7 +44,7 @@ struct bucket_place {
 /* returns: whether a message may repeat this text. It may not if a key or a SAS was pasted in. */
 bool bucketaddr_may_show(const char *text);
 
-/* out: a.  returns: NULL, or an error text. */
+/* out: a.  returns: nullptr, or an error text. */
 const char *bucketaddr_parse(const char *text, struct bucket_address *a);
 /* Without a prefix, the address gets the name of the cluster.  returns: whether it has one now. */
 bool bucketaddr_complete(struct bucket_address *a, const char *cluster_name);

@@ -24,6 +24,6 @@ size_t bucketwire_encode(const struct bucket_object *o, uint8_t bytes[BUCKETWIRE
 
 /* out: o, valid only on RC_OK.
  * returns: RC_OK | RC_BADMAGIC | RC_BADVERSION | RC_BADSUM | RC_BADVALUE. */
-RC_MUST_CHECK enum rc bucketwire_decode(const uint8_t *bytes, size_t size, struct bucket_object *o);
+enum rc bucketwire_decode(const uint8_t *bytes, size_t size, struct bucket_object *o);
 
 #endif

@@ -86,5 +86,5 @@ void codec_text(struct codec *l, char *v, size_t size)
 	if (l->reading)
 		memset(v, 0, size);
 	codec_raw(l, v, length);
-	l->failed |= memchr(v, 0, length) != NULL;
+	l->failed |= memchr(v, 0, length) != nullptr;
 }

@@ -36,8 +36,8 @@ size_t codec_encode(const struct codec_format *format, uint32_t version, uint32_
 		    const void *value, uint8_t *out, size_t size);
 /* The caller has zeroed the value. *version is also set on RC_BADVERSION.
  * returns: RC_OK | RC_BADMAGIC | RC_BADVERSION | RC_BADVALUE (wrong size, or out of range). */
-RC_MUST_CHECK enum rc codec_decode(const struct codec_format *format, const uint8_t *data,
-				   size_t size, uint32_t *version, void *value);
+enum rc codec_decode(const struct codec_format *format, const uint8_t *data, size_t size,
+		     uint32_t *version, void *value);
 
 static inline struct codec codec_reader(const void *data, size_t size)
 {
@@ -50,13 +50,14 @@ static inline bool codec_done(const struct codec *l)
 	return !l->failed && l->at == l->size;
 }
 
-/* returns: the place of the next field. NULL if it does not fit, and then no later field does. */
+/* returns: the place of the next field. nullptr if it does not fit, and then no later field
+ * does. */
 static inline uint8_t *codec_next(struct codec *l, size_t size)
 {
 	if (size > l->size - l->at) {
 		l->failed = true;
 		l->size = l->at;
-		return NULL;
+		return nullptr;
 	}
 	l->at += size;
 	return l->data + l->at - size;
@@ -67,7 +68,7 @@ static inline void codec_raw(struct codec *l, void *v, size_t size)
 {
 	uint8_t *field = codec_next(l, size);
 
-	if (field != NULL)
+	if (field != nullptr)
 		memcpy(l->reading ? v : field, l->reading ? field : v, size);
 	else if (l->reading)
 		memset(v, 0, size);
@@ -78,8 +79,8 @@ static inline void codec_u32(struct codec *l, uint32_t *v)
 	uint8_t *field = codec_next(l, sizeof(*v));
 
 	if (l->reading)
-		*v = field != NULL ? bytes_load_u32(field) : 0;
-	else if (field != NULL)
+		*v = field != nullptr ? bytes_load_u32(field) : 0;
+	else if (field != nullptr)
 		bytes_store_u32(field, *v);
 }
 
@@ -88,8 +89,8 @@ static inline void codec_u64(struct codec *l, uint64_t *v)
 	uint8_t *field = codec_next(l, sizeof(*v));
 
 	if (l->reading)
-		*v = field != NULL ? bytes_load_u64(field) : 0;
-	else if (field != NULL)
+		*v = field != nullptr ? bytes_load_u64(field) : 0;
+	else if (field != nullptr)
 		bytes_store_u64(field, *v);
 }
 
@@ -98,9 +99,9 @@ static inline void codec_zeros(struct codec *l, size_t size)
 {
 	uint8_t *field = codec_next(l, size);
 
-	if (field != NULL && l->reading)
+	if (field != nullptr && l->reading)
 		l->failed |= !bytes_all_zero(field, size);
-	else if (field != NULL)
+	else if (field != nullptr)
 		memset(field, 0, size);
 }
 

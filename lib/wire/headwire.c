@@ -160,7 +160,7 @@ enum rc headwire_decode(const uint8_t *block, uint32_t copy, struct disk_header 
 
 enum rc headwire_choose(const uint8_t *copies, struct disk_header *h)
 {
-	struct disk_header decoded[HEADWIRE_COPIES] = { 0 };
+	struct disk_header decoded[HEADWIRE_COPIES] = {};
 	enum rc rc[HEADWIRE_COPIES];
 
 	for (uint32_t i = 0; i < HEADWIRE_COPIES; i++)

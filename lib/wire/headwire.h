@@ -56,13 +56,13 @@ void headwire_encode(const struct disk_header *h, uint32_t copy, uint8_t *block)
 /* in: block, HEADWIRE_SIZE bytes; copy, the expected copy number.
  * out: h, written only on RC_OK.
  * returns: RC_OK | RC_BADMAGIC | RC_BADVERSION | RC_BADSUM | RC_MISDIRECTED | RC_BADVALUE. */
-RC_MUST_CHECK enum rc headwire_decode(const uint8_t *block, uint32_t copy, struct disk_header *h);
+enum rc headwire_decode(const uint8_t *block, uint32_t copy, struct disk_header *h);
 
 /* in: copies, two consecutive blocks.
  * out: h, written on RC_OK and RC_PARTIAL.
  * returns: RC_OK if both copies are valid and equal; RC_PARTIAL if only one is valid; RC_BADVALUE
  * if both are valid but differ; otherwise the error of copy 0. */
-RC_MUST_CHECK enum rc headwire_choose(const uint8_t *copies, struct disk_header *h);
+enum rc headwire_choose(const uint8_t *copies, struct disk_header *h);
 
 /* returns: the byte offset of one copy of a slot, which is the same for every valid header. Slots
  * are contiguous, so all slots in use can be read in one request. */

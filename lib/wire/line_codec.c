@@ -57,9 +57,9 @@ bool line_codec_option(struct line_codec *l, const char *text, bool write)
 static uint32_t next_digit(const struct line_codec *l, uint32_t base)
 {
 	const char *digit = !l->failed && l->at < l->size ? memchr(digits, l->in[l->at], base)
-							  : NULL;
+							  : nullptr;
 
-	return digit != NULL ? (uint32_t)(digit - digits) : base;
+	return digit != nullptr ? (uint32_t)(digit - digits) : base;
 }
 
 static uint64_t read_number(struct line_codec *l, uint64_t max, uint32_t base)
@@ -139,9 +139,9 @@ uint32_t line_codec_name(struct line_codec *l, const char *const *names, uint32_
 		l->failed = true;
 		return 0;
 	}
-	if (line_codec_option(l, "#", !l->reading && names[v] == NULL)) {
+	if (line_codec_option(l, "#", !l->reading && names[v] == nullptr)) {
 		v = line_codec_small(l, v, count - 1);
-		l->failed |= names[v] != NULL;
+		l->failed |= names[v] != nullptr;
 		return v;
 	}
 	if (!l->reading) {

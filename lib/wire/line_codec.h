@@ -7,7 +7,6 @@
 #ifndef QARB_WIRE_LINE_CODEC_H
 #define QARB_WIRE_LINE_CODEC_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -35,7 +34,7 @@ uint64_t line_codec_number(struct line_codec *l, uint64_t v, uint64_t max, uint3
 uint32_t line_codec_small(struct line_codec *l, uint32_t v, uint32_t max);
 /* `size` bytes as two hexadecimal digits each. */
 void line_codec_bytes(struct line_codec *l, uint8_t *v, size_t size);
-/* The name of an enum value. A value whose name is NULL is written as its number: "#12". */
+/* The name of an enum value. A value whose name is nullptr is written as its number: "#12". */
 uint32_t line_codec_name(struct line_codec *l, const char *const *names, uint32_t count,
 			 uint32_t v);
 

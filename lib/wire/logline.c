@@ -13,10 +13,10 @@ const struct log_event_type *logline_type(const struct log_event *e)
 {
 	const struct log_event_type *type = &log_event_types[e->id];
 
-	return e->a == 0 && type->if_zero != NULL ? type->if_zero : type;
+	return e->a == 0 && type->if_zero != nullptr ? type->if_zero : type;
 }
 
-/* in: reasons, their words or their texts.  returns: NULL if the value is a number. */
+/* in: reasons, their words or their texts.  returns: nullptr if the value is a number. */
 static const char *logline_phrase(enum log_event_value_kind kind, uint64_t value,
 				  const char *const *reasons)
 {
@@ -28,7 +28,7 @@ static const char *logline_phrase(enum log_event_value_kind kind, uint64_t value
 		return rc_text((enum rc)value);
 	if (kind == VALUE_EVICT_WHY)
 		return evict_why_text((enum evict_why)value);
-	return kind == VALUE_EVICT_GATE ? evict_gate_text((enum evict_gate)value) : NULL;
+	return kind == VALUE_EVICT_GATE ? evict_gate_text((enum evict_gate)value) : nullptr;
 }
 
 void sentence_add(char text[SENTENCE_SIZE], const char *format, ...)
@@ -86,7 +86,7 @@ static void sentence_add_value(char *text, const struct log_event_record *r, con
 		sentence_add_slots(text, c, &r->map, value);
 	else if (kind == VALUE_MS && value >= 1000)
 		sentence_add(text, "%" PRIu64 ".%" PRIu64 " s", value / 1000, value % 1000 / 100);
-	else if (logline_phrase(kind, value, reason_texts) != NULL)
+	else if (logline_phrase(kind, value, reason_texts) != nullptr)
 		sentence_add(text, "%s", logline_phrase(kind, value, reason_texts));
 	else
 		sentence_add(text, "%" PRIu64 "%s", value, kind == VALUE_MS ? " ms" : "");
@@ -103,7 +103,8 @@ static void sentence_add_arbiter(char *text, const struct config *c, uint32_t in
 /* Does the text begin with {key}? */
 static bool sentence_names(const char *at, const char *key)
 {
-	return key != NULL && strncmp(at + 1, key, strlen(key)) == 0 && at[1 + strlen(key)] == '}';
+	return key != nullptr && strncmp(at + 1, key, strlen(key)) == 0 &&
+	       at[1 + strlen(key)] == '}';
 }
 
 void sentence_of_event(char text[SENTENCE_SIZE], const struct log_event_record *r,
@@ -111,10 +112,11 @@ void sentence_of_event(char text[SENTENCE_SIZE], const struct log_event_record *
 {
 	const uint64_t values[LOG_EVENT_VALUES] = { r->log.a, r->log.b, r->log.c, r->log.d };
 	const struct log_event_type *type = logline_type(&r->log);
-	bool of_qnetd = !policy_has_slots(&c->policy) && type->qnetd_sentence != NULL;
+	bool of_qnetd = !policy_has_slots(&c->policy) && type->qnetd_sentence != nullptr;
 	const char *from = of_qnetd ? type->qnetd_sentence : type->sentence;
 
-	for (const char *at; (at = strchr(from, '{')) != NULL; from = at + strcspn(at, "}") + 1) {
+	for (const char *at; (at = strchr(from, '{')) != nullptr;
+	     from = at + strcspn(at, "}") + 1) {
 		sentence_add(text, "%.*s", (int)(at - from), from);
 		if (sentence_names(at, "arbiter"))
 			sentence_add_arbiter(text, c, r->arbiter_index);
@@ -136,7 +138,7 @@ static void logline_add_value(char *text, const char *key, enum log_event_value_
 
 	if (kind == VALUE_HEX || kind == VALUE_SLOTS)
 		sentence_add(text, " %s=0x%" PRIx64, key, value);
-	else if (phrase != NULL)
+	else if (phrase != nullptr)
 		sentence_add(text, kind >= VALUE_RC ? " %s=\"%s\"" : " %s=%s", key, phrase);
 	else
 		sentence_add(text, " %s=%" PRIu64, key, value);
@@ -150,12 +152,12 @@ void logline_format(char line[LOGLINE_SIZE], const struct log_event_record *r,
 	char keys[SENTENCE_SIZE] = "";
 	char sentence[SENTENCE_SIZE] = "";
 
-	if (type->advice != NULL)
+	if (type->advice != nullptr)
 		sentence_add(keys, ": %s", type->advice);
 	if ((type->flags & PER_ARBITER) != 0 && r->arbiter_index < ARBITERS_MAX)
 		sentence_add(keys, " arbiter=%s", c->arbiter[r->arbiter_index].name);
 	for (int i = 0; i < LOG_EVENT_VALUES; i++)
-		if (type->value[i].key != NULL)
+		if (type->value[i].key != nullptr)
 			logline_add_value(keys, type->value[i].key, type->value[i].kind, values[i]);
 	sentence_of_event(sentence, r, c);
 	/* A name must not end the quoted sentence. */

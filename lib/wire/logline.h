@@ -19,8 +19,8 @@ void logline_format(char line[LOGLINE_SIZE], const struct log_event_record *r,
 /* These functions append to the text. */
 void sentence_of_event(char text[SENTENCE_SIZE], const struct log_event_record *r,
 		       const struct config *c);
-void sentence_add(char text[SENTENCE_SIZE], const char *format, ...)
-	__attribute__((format(printf, 2, 3)));
+[[gnu::format(printf, 2, 3)]]
+void sentence_add(char text[SENTENCE_SIZE], const char *format, ...);
 void sentence_add_node(char text[SENTENCE_SIZE], const struct config *c, uint32_t node_id);
 /* Without nodes, the prefix is left out too. */
 void sentence_add_nodes(char text[SENTENCE_SIZE], const struct config *c, const char *prefix,

@@ -28,7 +28,7 @@ enum option {
 
 enum { OPTION_HEADER_SIZE = 4, NODE_OPTION_SIZE = 2 * OPTION_HEADER_SIZE + 4 };
 
-_Static_assert(64 + (NODES_MAX) * (NODE_OPTION_SIZE) <= QNETWIRE_SIZE_MAX, "a node list must fit");
+static_assert(64 + (NODES_MAX) * (NODE_OPTION_SIZE) <= QNETWIRE_SIZE_MAX, "a node list must fit");
 
 /* ---- requests ---- */
 
@@ -36,7 +36,7 @@ static void put_number(struct codec *l, uint64_t value, size_t width)
 {
 	uint8_t *field = codec_next(l, width);
 
-	CHECK(field != NULL);
+	CHECK(field != nullptr);
 	for (size_t i = width; i > 0; i--, value >>= 8)
 		field[i - 1] = (uint8_t)value;
 }
@@ -151,7 +151,7 @@ static uint64_t take_number(struct codec *l, size_t width)
 	const uint8_t *field = codec_next(l, width);
 	uint64_t value = 0;
 
-	for (size_t i = 0; field != NULL && i < width; i++)
+	for (size_t i = 0; field != nullptr && i < width; i++)
 		value = value << 8 | field[i];
 	return value;
 }

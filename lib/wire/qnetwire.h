@@ -25,7 +25,6 @@ size_t qnetwire_encode(const struct qnet_request *request, uint8_t out[QNETWIRE_
  * returns: RC_AGAIN if more bytes are needed. RC_BADMAGIC if the type is not that of a reply, and
  * RC_TOOSMALL above QNETWIRE_SIZE_MAX: the header is enough for both. RC_BADVALUE if an option is
  * missing, repeated, or malformed. After these three, the stream is of no more use. */
-RC_MUST_CHECK enum rc qnetwire_decode(const uint8_t *data, size_t size, struct qnet_reply *reply,
-				      size_t *used);
+enum rc qnetwire_decode(const uint8_t *data, size_t size, struct qnet_reply *reply, size_t *used);
 
 #endif

@@ -8,7 +8,7 @@
 enum { AT_VERSION = 8, AT_SLOT = 12, AT_COPY, AT_STATE, AT_FLAGS, AT_UUID, AT_BODY = 32 };
 enum { FLAG_REGISTERED = 1, FLAG_FIT = 2, FLAG_WATCHDOG = 4, FLAGS_ALL = 7 };
 
-_Static_assert(NODES_MAX <= 64, "a set of slots is a uint64_t");
+static_assert(NODES_MAX <= 64, "a set of slots is a uint64_t");
 
 static const uint8_t magic[8] = { 'Q', 'A', 'R', 'B', 'S', 'L', 'O', 'T' };
 
@@ -120,7 +120,7 @@ static void walk_order(struct codec *l, struct slot *s)
  * one are used. */
 static void read_reserved_numbers(struct codec *l, struct slot *s)
 {
-	struct proposal_id n = { 0 };
+	struct proposal_id n = {};
 
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
 		walk_number(l, &n);

@@ -39,8 +39,8 @@ void slotwire_encode_new(const struct disk_facts *facts, uint32_t slot_index, ui
  * out: s, unchanged on an error. On RC_OK all its bytes are set, even the padding.
  * returns: RC_OK | RC_BADMAGIC | RC_BADVERSION | RC_BADSUM | RC_BADUUID | RC_MISDIRECTED |
  * RC_BADVALUE. */
-RC_MUST_CHECK enum rc slotwire_decode(const uint8_t *block, const uint8_t uuid[UUID_SIZE],
-				      uint32_t slot_index, uint32_t copy, struct slot *s);
+enum rc slotwire_decode(const uint8_t *block, const uint8_t uuid[UUID_SIZE], uint32_t slot_index,
+			uint32_t copy, struct slot *s);
 
 /* Decode the newest valid copy (protocol.md#slots). The core, not this function, compares
  * node_id with the slot map.
@@ -50,17 +50,16 @@ RC_MUST_CHECK enum rc slotwire_decode(const uint8_t *block, const uint8_t uuid[U
  * out: fingerprint, a hash of both copies that misses a change once in 2^32 times. The caller reads
  * again until both copies are valid, or until it gets the same fingerprint twice.
  * returns: RC_OK: both copies are valid | RC_PARTIAL: one is | otherwise out->rc. */
-RC_MUST_CHECK enum rc slotwire_choose(const uint8_t *copies, const uint8_t uuid[UUID_SIZE],
-				      uint32_t slot_index, struct slot_read *out,
-				      uint64_t *fingerprint);
+enum rc slotwire_choose(const uint8_t *copies, const uint8_t uuid[UUID_SIZE], uint32_t slot_index,
+			struct slot_read *out, uint64_t *fingerprint);
 
 /* Like slotwire_choose(), but also takes the slot map of the header. A blank slot that this map
  * assigns to no node reads as node 0, never started. The result is then RC_OK, or RC_PARTIAL if
  * copy 1 is torn. In an assigned slot, zeros mean that the block was lost; a running owner writes
  * it again. */
-RC_MUST_CHECK enum rc slotwire_read(const uint8_t *copies, const uint8_t uuid[UUID_SIZE],
-				    const struct slot_map *header, uint32_t slot_index,
-				    struct slot_read *out, uint64_t *fingerprint);
+enum rc slotwire_read(const uint8_t *copies, const uint8_t uuid[UUID_SIZE],
+		      const struct slot_map *header, uint32_t slot_index, struct slot_read *out,
+		      uint64_t *fingerprint);
 
 /* returns: whether no write to this slot has ever completed. disk init leaves an unassigned slot
  * all zero. Its first owner writes copy 1 first, and copy 0 only after that write has completed. So

@@ -14,7 +14,7 @@ struct change_node {
 	 * be cut off and go on with what it had. */
 	bool lost;
 	bool lacks_program;    /* its shell has found no qarbctl */
-	const char *rehearsed; /* the lines of its rehearsal, or NULL */
+	const char *rehearsed; /* the lines of its rehearsal, or nullptr */
 };
 
 struct change {

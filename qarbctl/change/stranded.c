@@ -7,7 +7,7 @@
 
 bool stranded_is_this_node(void)
 {
-	return unfinished_exists() && local_ask_qarbd() == NULL;
+	return unfinished_exists() && local_ask_qarbd() == nullptr;
 }
 
 /* returns: the file, until the next call. */
@@ -25,7 +25,7 @@ const struct ipc_status *stranded_status(void)
 	static struct ipc_status s;
 	const struct nodelist *nodes = &stranded_load(CTL_CONFIG)->cluster.nodes;
 
-	s.arb.view.members = (struct members){ 0 };
+	s.arb.view.members = (struct members){};
 	for (uint32_t n = 0; n < nodes->count; n++) {
 		struct disk_ring ring;
 
@@ -43,7 +43,7 @@ const struct ipc_status *stranded_status(void)
 static void stranded_watch(const struct node_file *file, const struct members *members)
 {
 	const struct config *c = &file->config;
-	struct members missing = { 0 };
+	struct members missing = {};
 
 	for (uint32_t n = 0; n < c->nodes.count; n++)
 		if (!members_contain(members, c->nodes.node_id[n]))

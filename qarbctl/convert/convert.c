@@ -56,14 +56,14 @@ void convert_finish(struct convert *c)
 
 int convert_main(int argc, char **argv)
 {
-	const struct command_line line = { "convert", convert_help, NULL, 1, 1, "one file" };
+	const struct command_line line = { "convert", convert_help, nullptr, 1, 1, "one file" };
 	static struct conf file;
 	struct convert c = { .file = &file };
 	const char *text;
 	size_t size = 0, mark;
 
 	ctl_parse(&line, &argc, &argv);
-	text = ctl_load(strcmp(argv[0], "-") != 0 ? argv[0] : NULL, &size);
+	text = ctl_load(strcmp(argv[0], "-") != 0 ? argv[0] : nullptr, &size);
 	conf_begin(&file, "");
 	/* corosync refuses a byte order mark, but a conversion can ignore it. */
 	mark = strncmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;

@@ -28,9 +28,10 @@ struct convert {
 void convert_finish(struct convert *c);
 /* Print a comment, or add it to convert_notes if that is set. */
 extern struct config_problems *convert_notes;
-void convert_note(const char *format, ...) __attribute__((format(printf, 1, 2)));
+[[gnu::format(printf, 1, 2)]]
+void convert_note(const char *format, ...);
 /* Add a check from a line for /bin/sh, as qdiskd ran it. returns: the check, with default score and
- * times; NULL: it is left out, and a note explains why. */
+ * times; nullptr: it is left out, and a note explains why. */
 struct check_config *convert_shell_check(struct convert *c, const char *program);
 /* Add a check from a command that corosync-qdevice split into words and ran without a shell. */
 struct check_config *convert_exec_check(struct convert *c, const char *name, const char *command);

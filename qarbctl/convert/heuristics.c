@@ -36,7 +36,7 @@ static void choose_name(const struct heuristics *h, const char *wanted, char *na
 /* in: word, the words of the command. returns: a name for the check. */
 static const char *name_of(char *const *word)
 {
-	const char *program = word[0] != NULL ? basename(word[0]) : "";
+	const char *program = word[0] != nullptr ? basename(word[0]) : "";
 
 	return strcmp(program, "ping") == 0 || strcmp(program, "ping6") == 0 ? "gateway" : program;
 }
@@ -48,28 +48,28 @@ static struct check_config *add_check(struct convert *c, const char *name, const
 	struct heuristics *h = &c->heuristics;
 	struct check_config *k = &h->check[h->count];
 	char buffer[CONVERT_NOTE_SIZE];
-	char *word[ARGWORDS_MAX + 1] = { NULL };
-	bool fits = shell || argwords_split(program, buffer, sizeof(buffer), word) == NULL;
+	char *word[ARGWORDS_MAX + 1] = { nullptr };
+	bool fits = shell || argwords_split(program, buffer, sizeof(buffer), word) == nullptr;
 
 	if (h->count == CHECKS_MAX) {
 		convert_note("heuristic %s: left out: there are at most %d checks", program,
 			     CHECKS_MAX);
-		return NULL;
+		return nullptr;
 	}
 	*k = (struct check_config){ .score = 1, .shell = shell };
 	choose_name(h, name[0] != 0 ? name : name_of(word), k->name, sizeof(k->name));
 	if (program[0] == 0) {
 		convert_note("heuristic %s: left out: it has no program", k->name);
-		return NULL;
+		return nullptr;
 	}
 	h->count++;
 	/* corosync.conf allows no braces in a value, and limits its length. */
-	if (fits && strlen(program) <= CONVERT_PROGRAM_MAX && strchr(program, '{') == NULL) {
+	if (fits && strlen(program) <= CONVERT_PROGRAM_MAX && strchr(program, '{') == nullptr) {
 		memcpy(k->program, program, strlen(program) + 1);
 		return k;
 	}
 	/* A running cluster must not get a check whose script is still missing. */
-	if (convert_notes != NULL)
+	if (convert_notes != nullptr)
 		COMMAND_FAIL(COMMAND_FAILED,
 			     "heuristic %s: must have at most %d characters, and no brace: put the "
 			     "command into a script",
@@ -92,13 +92,13 @@ static bool needs_shell(const char *text)
 	char buffer[CONVERT_NOTE_SIZE];
 	char *word[ARGWORDS_MAX + 1];
 
-	if (strpbrk(text, "|&;<>()$`*?[]~#!") != NULL ||
-	    argwords_split(text, buffer, sizeof(buffer), word) != NULL)
+	if (strpbrk(text, "|&;<>()$`*?[]~#!") != nullptr ||
+	    argwords_split(text, buffer, sizeof(buffer), word) != nullptr)
 		return true;
 	for (size_t i = 0; i < ARRAY_SIZE(builtins); i++)
 		if (strcmp(word[0], builtins[i]) == 0)
 			return true;
-	return word[0][0] != '/' && strpbrk(word[0], "/=") != NULL;
+	return word[0][0] != '/' && strpbrk(word[0], "/=") != nullptr;
 }
 
 struct check_config *convert_shell_check(struct convert *c, const char *program)
@@ -114,7 +114,7 @@ struct check_config *convert_shell_check(struct convert *c, const char *program)
 		if (isspace((unsigned char)text[n]))
 			text[n] = text[n + 1] != 0 ? ' ' : 0;
 	for (size_t i = 0; i < ARRAY_SIZE(of_bash); i++) {
-		if (strstr(text, of_bash[i]) == NULL)
+		if (strstr(text, of_bash[i]) == nullptr)
 			continue;
 		argwords_append(line, sizeof(line), text);
 		return add_check(c, "check", line, false);
@@ -134,15 +134,15 @@ struct check_config *convert_exec_check(struct convert *c, const char *name, con
 /* Find "-c3" or "-c 3".  returns: the number, or fallback if the option is not given. */
 static double option_value(char *const *word, const char *name, double fallback)
 {
-	for (; *word != NULL; word++) {
+	for (; *word != nullptr; word++) {
 		const char *value = *word + 2;
 
 		if (strncmp(*word, name, 2) != 0)
 			continue;
 		if (*value == 0)
-			value = word[1] != NULL ? word[1] : "";
+			value = word[1] != nullptr ? word[1] : "";
 		if (isdigit((unsigned char)*value))
-			return strtod(value, NULL);
+			return strtod(value, nullptr);
 	}
 	return fallback;
 }
@@ -155,7 +155,7 @@ uint32_t convert_run_ms(const struct check_config *k)
 	double seconds;
 	double limit;
 
-	if (k->shell || argwords_split(k->program, buffer, sizeof(buffer), word) != NULL ||
+	if (k->shell || argwords_split(k->program, buffer, sizeof(buffer), word) != nullptr ||
 	    strncmp(basename(word[0]), "ping", 4) != 0)
 		return 0;
 	seconds = (option_value(word, "-c", 1) - 1) * option_value(word, "-i", 1) +

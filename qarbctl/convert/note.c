@@ -13,8 +13,8 @@ struct config_problems *convert_notes;
 /* A command between backticks stays in one line, so that it can be copied. */
 static size_t word_length(const char *text)
 {
-	const char *end = text[0] == '`' ? strchr(text + 1, '`') : NULL;
-	size_t quoted = end != NULL && end - text < CONVERT_COLUMNS ? (size_t)(end - text) : 0;
+	const char *end = text[0] == '`' ? strchr(text + 1, '`') : nullptr;
+	size_t quoted = end != nullptr && end - text < CONVERT_COLUMNS ? (size_t)(end - text) : 0;
 
 	return quoted + strcspn(text + quoted, " \t\r\n");
 }
@@ -29,7 +29,7 @@ void convert_note(const char *format, ...)
 	va_start(ap, format);
 	(void)vsnprintf(note, sizeof(note), format, ap);
 	va_end(ap);
-	if (convert_notes != NULL) {
+	if (convert_notes != nullptr) {
 		config_problem(convert_notes, "%s", note);
 		return;
 	}

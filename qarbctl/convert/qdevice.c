@@ -16,7 +16,7 @@ static const char *text_or(const struct config_items *items, const char *key, co
 {
 	const char *text = config_find(items, key);
 
-	return text != NULL && text[0] != 0 ? text : fallback;
+	return text != nullptr && text[0] != 0 ? text : fallback;
 }
 
 static void take_algorithm(const struct config_items *items, const struct config *of,
@@ -30,7 +30,7 @@ static void take_algorithm(const struct config_items *items, const struct config
 	if (!lms && of->nodes.count == 2) {
 		lms = true;
 		/* The plan of a change has only what makes a difference. */
-		if (convert_notes == NULL)
+		if (convert_notes == nullptr)
 			convert_note(CONVERT_ALGORITHM_NOTE
 				     "ffsplit became lms, which does the same with two nodes.");
 	} else if (lms && strcasecmp(algorithm, "lms") != 0) {
@@ -56,7 +56,7 @@ static void take_host(const struct config_items *items, struct convert *c)
 		host = "witness.invalid";
 	}
 	conf_set(c->file, QARB "witness",
-		 strchr(host, ':') != NULL ? text_make("[%s]", host) : host);
+		 strchr(host, ':') != nullptr ? text_make("[%s]", host) : host);
 	convert_note(
 		"host: %s: install qarb-witness on that machine, see qarb-witness(8): it replaces "
 		"corosync-qnetd, and both can run there. `disk: LABEL` uses a shared disk instead.",
@@ -101,7 +101,7 @@ static void take_heuristics(const struct config_items *items, struct convert *c)
 	for (uint32_t i = 0; i < items->count; i++) {
 		const struct config_item *item = &items->item[i];
 		const char *name = item->key + sizeof(exec) - 1;
-		struct check_config *k = NULL;
+		struct check_config *k = nullptr;
 
 		if (strncmp(item->key, exec, sizeof(exec) - 1) != 0)
 			continue;
@@ -110,12 +110,12 @@ static void take_heuristics(const struct config_items *items, struct convert *c)
 			convert_note("heuristics: left out, because their mode was off.");
 			return;
 		}
-		if (name[0] == 0 || strchr(name, '.') != NULL)
+		if (name[0] == 0 || strchr(name, '.') != nullptr)
 			convert_note("exec_%s: left out: corosync-qdevice ignores this name.",
 				     name);
 		else
 			k = convert_exec_check(c, name, item->value);
-		if (k != NULL)
+		if (k != nullptr)
 			take_check_times(items, k);
 	}
 }
@@ -145,7 +145,7 @@ static void take_rest(const struct config_items *items)
 	for (size_t i = 0; i < ARRAY_SIZE(notes); i++) {
 		const char *text = config_find(items, notes[i].key);
 
-		if (text != NULL && strcmp(text, "0") != 0)
+		if (text != nullptr && strcmp(text, "0") != 0)
 			convert_note("%s: %s: %s.", notes[i].key, text, notes[i].note);
 	}
 }

@@ -22,9 +22,10 @@ static bool is_named(const xmlNode *n, const char *name)
 /* The first element with this name at or below n. libxml2 limits the depth of a document. */
 static xmlNode *xml_find(xmlNode *n, const char *name)
 {
-	xmlNode *found = is_named(n, name) ? n : NULL;
+	xmlNode *found = is_named(n, name) ? n : nullptr;
 
-	for (n = xmlFirstElementChild(n); n != NULL && found == NULL; n = xmlNextElementSibling(n))
+	for (n = xmlFirstElementChild(n); n != nullptr && found == nullptr;
+	     n = xmlNextElementSibling(n))
 		found = xml_find(n, name);
 	return found;
 }
@@ -32,14 +33,14 @@ static xmlNode *xml_find(xmlNode *n, const char *name)
 /* returns: the value as text_make(), or fallback if the attribute is missing. */
 static const char *xml_text(xmlNode *n, const char *name, const char *fallback)
 {
-	for (const xmlAttr *a = n->properties; a != NULL; a = a->next) {
+	for (const xmlAttr *a = n->properties; a != nullptr; a = a->next) {
 		const char *text;
 		xmlChar *value;
 
 		if (strcasecmp((const char *)a->name, name) != 0)
 			continue;
 		value = xmlNodeListGetString(n->doc, a->children, 1);
-		text = text_make("%s", value != NULL ? (const char *)value : "");
+		text = text_make("%s", value != nullptr ? (const char *)value : "");
 		xmlFree(value);
 		return text;
 	}
@@ -78,7 +79,7 @@ static void take_nodes(xmlNode *root, struct convert *c)
 	uint32_t count = 0;
 	uint32_t votes = 0;
 
-	for (xmlNode *n = xmlFirstElementChild(xml_find(root, "clusternodes")); n != NULL;
+	for (xmlNode *n = xmlFirstElementChild(xml_find(root, "clusternodes")); n != nullptr;
 	     n = n->next) {
 		if (!is_named(n, "clusternode"))
 			continue;
@@ -99,7 +100,7 @@ static void adapt_label(const char *old, char label[NAME_SIZE])
 {
 	(void)snprintf(label, NAME_SIZE, "%.*s", NAME_SIZE - 1, old);
 	for (char *at = label; *at != 0; at++)
-		if (!isalnum((unsigned char)*at) && strchr("._-", *at) == NULL)
+		if (!isalnum((unsigned char)*at) && strchr("._-", *at) == nullptr)
 			*at = '-';
 	if (!headwire_label_allowed(label))
 		(void)snprintf(label, NAME_SIZE, "quorum");
@@ -118,7 +119,7 @@ static void take_disk(xmlNode *root, xmlNode *q, struct convert *c)
 		adapt_label(old, label);
 	} else if (device[0] != '/') {
 		(void)snprintf(label, sizeof(label), "%s",
-			       top != NULL ? xml_text(top, "name", "") : "");
+			       top != nullptr ? xml_text(top, "name", "") : "");
 		if (!headwire_label_allowed(label))
 			(void)snprintf(label, sizeof(label), "quorum");
 		convert_note("quorumd names neither a device nor a label, so %s is used.", label);
@@ -138,7 +139,7 @@ static void take_heuristic(xmlNode *n, uint32_t limit_s, struct convert *c)
 	uint32_t interval_s = 1;
 	uint32_t run_ms;
 
-	if (k == NULL)
+	if (k == nullptr)
 		return;
 	for (size_t i = 0; i < ARRAY_SIZE(steps_s); i++)
 		interval_s += limit_s > steps_s[i];
@@ -164,7 +165,7 @@ static void take_heuristics(xmlNode *q, struct convert *c)
 	struct heuristics *h = &c->heuristics;
 	uint32_t sum = 0;
 
-	for (xmlNode *n = q->children; n != NULL; n = n->next)
+	for (xmlNode *n = q->children; n != nullptr; n = n->next)
 		if (is_named(n, "heuristic"))
 			take_heuristic(n, interval_s_of(q) * (tko_of(q) - 1), c);
 	for (uint32_t i = 0; i < h->count; i++)
@@ -192,18 +193,19 @@ static const struct {
 	  "`watchdog: /dev/watchdog` resets a node whose disks do not answer in time. Use it with "
 	  "three disks: with one, its outage resets every node." },
 	{ "io_timeout", "0", "like paranoid: see watchdog in qarb.conf(5)." },
-	{ "master_wins", NULL,
+	{ "master_wins", nullptr,
 	  "not needed: tie_breaker, and the weight of what runs on a node, decide between equal "
 	  "halves." },
 	{ "max_error_cycles", "0", "not needed: a disk that fails is tried again forever." },
-	{ "status_file", NULL, "use `qarbctl status` instead. Programs can add --output-as=json." },
-	{ "log_level", NULL, "qarbd uses the usual levels of syslog." },
-	{ "log_facility", NULL, "qarbd logs to the facility daemon." },
-	{ "tko_up", NULL, "follows from dead_ms." },
-	{ "upgrade_wait", NULL, "follows from dead_ms." },
-	{ "master_wait", NULL, "follows from dead_ms." },
-	{ "use_uptime", NULL, "not needed: qarb always uses a monotonic clock." },
-	{ "cman_label", NULL, "not needed: votequorum calls the device Qdevice." },
+	{ "status_file", nullptr,
+	  "use `qarbctl status` instead. Programs can add --output-as=json." },
+	{ "log_level", nullptr, "qarbd uses the usual levels of syslog." },
+	{ "log_facility", nullptr, "qarbd logs to the facility daemon." },
+	{ "tko_up", nullptr, "follows from dead_ms." },
+	{ "upgrade_wait", nullptr, "follows from dead_ms." },
+	{ "master_wait", nullptr, "follows from dead_ms." },
+	{ "use_uptime", nullptr, "not needed: qarb always uses a monotonic clock." },
+	{ "cman_label", nullptr, "not needed: votequorum calls the device Qdevice." },
 };
 
 /* qdiskd rebooted a node that lost its score. With qarb, the fit nodes evict that node. */
@@ -245,7 +247,8 @@ static void take_times(xmlNode *root, xmlNode *q)
 {
 	xmlNode *totem = xml_find(root, "totem");
 
-	for (const xmlAttr *a = totem != NULL ? totem->properties : NULL; a != NULL; a = a->next)
+	for (const xmlAttr *a = totem != nullptr ? totem->properties : nullptr; a != nullptr;
+	     a = a->next)
 		convert_note("totem %s=%s: left out: %s.", (const char *)a->name,
 			     xml_text(totem, (const char *)a->name, ""),
 			     strcasecmp((const char *)a->name, "token") == 0
@@ -260,34 +263,34 @@ static void take_times(xmlNode *root, xmlNode *q)
 
 static void take_rest(xmlNode *q, struct convert *c)
 {
-	const char *value = xml_text(q, "votes", NULL);
+	const char *value = xml_text(q, "votes", nullptr);
 
 	take_reboots(q, c);
 	take_schedule(q, c);
-	if (value != NULL)
+	if (value != nullptr)
 		convert_note("votes=%s: left out: %s.", value,
 			     c->votes != 0 ? "they follow from the votes of the nodes"
 					   : "corosync derives them");
 	for (size_t i = 0; i < ARRAY_SIZE(qdisk_notes); i++)
-		if ((value = xml_text(q, qdisk_notes[i].name, NULL)) != NULL &&
-		    (qdisk_notes[i].unless == NULL || strcmp(value, qdisk_notes[i].unless) != 0))
+		if ((value = xml_text(q, qdisk_notes[i].name, nullptr)) != nullptr &&
+		    (qdisk_notes[i].unless == nullptr || strcmp(value, qdisk_notes[i].unless) != 0))
 			convert_note("%s=%s: %s", qdisk_notes[i].name, value, qdisk_notes[i].note);
 }
 
 void convert_qdisk(const char *path, const char *text, size_t size, struct convert *c)
 {
-	xmlDoc *doc = xmlReadMemory(text, (int)size, NULL, NULL,
+	xmlDoc *doc = xmlReadMemory(text, (int)size, nullptr, nullptr,
 				    XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
 	const xmlError *why = xmlGetLastError();
-	xmlNode *root = doc != NULL ? xmlDocGetRootElement(doc) : NULL;
-	xmlNode *q = root != NULL ? xml_find(root, "quorumd") : NULL;
+	xmlNode *root = doc != nullptr ? xmlDocGetRootElement(doc) : nullptr;
+	xmlNode *q = root != nullptr ? xml_find(root, "quorumd") : nullptr;
 
-	if (root == NULL)
+	if (root == nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: line %d: invalid XML: %.*s", path,
-			     why != NULL ? why->line : 0,
-			     why != NULL ? (int)strcspn(why->message, "\n") : 0,
-			     why != NULL ? why->message : "");
-	if (q == NULL) {
+			     why != nullptr ? why->line : 0,
+			     why != nullptr ? (int)strcspn(why->message, "\n") : 0,
+			     why != nullptr ? why->message : "");
+	if (q == nullptr) {
 		xmlFreeDoc(doc);
 		COMMAND_FAIL(COMMAND_FAILED,
 			     "%s: there is no <quorumd>: this cluster had no quorum disk", path);

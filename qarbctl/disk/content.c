@@ -38,8 +38,8 @@ void disk_decode(struct disk_device *dev)
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		struct disk_slot *s = &d->slot[i];
 
-		(void)!slotwire_choose(image + headwire_slot_offset(i, 0), uuid, i, &s->newest,
-				       &fingerprint);
+		(void)slotwire_choose(image + headwire_slot_offset(i, 0), uuid, i, &s->newest,
+				      &fingerprint);
 		for (uint32_t c = 0; c < SLOTWIRE_COPIES; c++) {
 			s->rc[c] = slotwire_decode(image + headwire_slot_offset(i, c), uuid, i, c,
 						   &s->copy[c]);
@@ -54,12 +54,12 @@ static void describe_signature(blkid_probe probe, char *what, size_t size)
 	const char *type = "";
 	const char *usage = "";
 
-	if (blkid_probe_lookup_value(probe, "PTTYPE", &type, NULL) == 0) {
+	if (blkid_probe_lookup_value(probe, "PTTYPE", &type, nullptr) == 0) {
 		(void)snprintf(what, size, "a %s partition table", type);
 		return;
 	}
-	(void)blkid_probe_lookup_value(probe, "TYPE", &type, NULL);
-	(void)blkid_probe_lookup_value(probe, "USAGE", &usage, NULL);
+	(void)blkid_probe_lookup_value(probe, "TYPE", &type, nullptr);
+	(void)blkid_probe_lookup_value(probe, "USAGE", &usage, nullptr);
 	if (strcmp(usage, "filesystem") == 0)
 		(void)snprintf(what, size, "a filesystem (%s)", type);
 	else
@@ -69,10 +69,10 @@ static void describe_signature(blkid_probe probe, char *what, size_t size)
 enum rc disk_content_signature(const char *device, char *what, size_t size)
 {
 	blkid_probe probe = blkid_new_probe();
-	int fd = open(device, (what != NULL ? O_RDONLY : O_RDWR) | O_CLOEXEC);
+	int fd = open(device, (what != nullptr ? O_RDONLY : O_RDWR) | O_CLOEXEC);
 	int found = -1;
 
-	if (probe != NULL && fd >= 0 && blkid_probe_set_device(probe, fd, 0, 0) == 0) {
+	if (probe != nullptr && fd >= 0 && blkid_probe_set_device(probe, fd, 0, 0) == 0) {
 		blkid_probe_enable_superblocks(probe, 1);
 		blkid_probe_set_superblocks_flags(probe, BLKID_SUBLKS_TYPE | BLKID_SUBLKS_USAGE |
 								 BLKID_SUBLKS_MAGIC);
@@ -80,11 +80,11 @@ enum rc disk_content_signature(const char *device, char *what, size_t size)
 		blkid_probe_set_partitions_flags(probe, BLKID_PARTS_MAGIC);
 		do
 			found = blkid_do_probe(probe);
-		while (found == 0 && what == NULL && blkid_do_wipe(probe, 0) == 0);
+		while (found == 0 && what == nullptr && blkid_do_wipe(probe, 0) == 0);
 	}
-	if (found == 0 && what != NULL)
+	if (found == 0 && what != nullptr)
 		describe_signature(probe, what, size);
-	if (what == NULL && fsync(fd) != 0)
+	if (what == nullptr && fsync(fd) != 0)
 		found = -1;
 	if (fd >= 0)
 		(void)close(fd);

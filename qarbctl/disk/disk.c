@@ -92,7 +92,7 @@ static int disk_refuse_rc(enum rc rc, const char *device)
 struct disk_device *disk_begin(struct disk_device *dev)
 {
 	dev->path[0] = 0;
-	dev->io.ops = NULL;
+	dev->io.ops = nullptr;
 	dev->hold_fd = -1;
 	return dev;
 }
@@ -198,7 +198,7 @@ int disk_target(struct disk_device *dev, const char *config, const char *word, c
 		access_use_config(c);
 		own_cluster = c->cluster_name;
 	}
-	fault = address_parse(kind, word, cluster != NULL ? cluster : own_cluster, &a);
+	fault = address_parse(kind, word, cluster != nullptr ? cluster : own_cluster, &a);
 	if (fault == ADDRESS_INVALID)
 		return disk_refuse_address(word, &a);
 	if (fault == ADDRESS_UNNAMED)
@@ -221,7 +221,7 @@ enum rc disk_locate(const struct config *c, uint32_t arbiter, char path[BLKDEV_P
 	(void)snprintf(path, BLKDEV_PATH_SIZE, "%s", a->device);
 	if (a->label[0] == 0)
 		return RC_OK;
-	known = blkdev_recall(NULL, a->label, c->cluster_name);
+	known = blkdev_recall(nullptr, a->label, c->cluster_name);
 	return blkdev_find_label("", a->label, &known, path, other, BLKDEV_PATH_SIZE);
 }
 
@@ -235,8 +235,8 @@ const char *disk_target_advice(const char *target)
 int disk_load(struct disk_device *dev, const char *word)
 {
 	const char *device = dev->path;
-	int exit_code = disk_target(dev, CTL_CONFIG, word, NULL);
-	struct blkdev_facts facts = { 0 };
+	int exit_code = disk_target(dev, CTL_CONFIG, word, nullptr);
+	struct blkdev_facts facts = {};
 	enum rc rc;
 	bool whole;
 

@@ -72,8 +72,8 @@ struct disk_seen {
 /* The device that a command works on. The struct is too large for the stack. */
 struct disk_device {
 	/* What the command has read, and a second reading or what it writes. */
-	_Alignas(BLKDEV_ALIGN) uint8_t now[HEADWIRE_DISK_SIZE];
-	_Alignas(BLKDEV_ALIGN) uint8_t then[HEADWIRE_DISK_SIZE];
+	alignas(BLKDEV_ALIGN) uint8_t now[HEADWIRE_DISK_SIZE];
+	alignas(BLKDEV_ALIGN) uint8_t then[HEADWIRE_DISK_SIZE];
 	struct disk_seen seen;
 	char path[BLKDEV_PATH_SIZE];
 	struct access io;
@@ -85,7 +85,7 @@ struct disk_device *disk_begin(struct disk_device *dev);
 
 /* Set the path of dev from a DEVICE argument. A witness address without an export gets the
  * cluster name as its export, and a bucket without a prefix as its prefix.
- * in: config, the path of corosync.conf; cluster, or NULL to take it from there.
+ * in: config, the path of corosync.conf; cluster, or nullptr to take it from there.
  * returns: the exit code; the reason was printed. */
 int disk_target(struct disk_device *dev, const char *config, const char *word, const char *cluster);
 /* Print why an address is invalid.  returns: the exit code. */
@@ -96,7 +96,7 @@ const char *disk_target_advice(const char *target);
 
 bool disk_is_remote(const struct disk_device *dev);
 /* As blkdev_inspect(). A remote arbiter has the size of a quorum disk. */
-RC_MUST_CHECK enum rc disk_inspect(const struct disk_device *dev, struct blkdev_facts *facts);
+enum rc disk_inspect(const struct disk_device *dev, struct blkdev_facts *facts);
 
 /* The help text of all disk commands. */
 extern const char disk_help[];
@@ -112,7 +112,7 @@ void disk_write(struct disk_device *dev, size_t size, size_t offset, const char 
 /* in: rc, of a call that has opened or read the device. */
 void disk_require(struct disk_device *dev, enum rc rc);
 void disk_require_unused(struct disk_device *dev);
-_Noreturn void disk_exit(struct disk_device *dev, int exit_code);
+[[noreturn]] void disk_exit(struct disk_device *dev, int exit_code);
 /* The message is printed after the device's path. */
 #define disk_fail(dev, exit_code, ...)                                                             \
 	disk_exit(dev, command_refuse(exit_code, "%s: %s", (dev)->path, text_make(__VA_ARGS__)))
@@ -134,7 +134,7 @@ struct disk_ring {
 /* Ask the corosync of this node whether another node is a member.
  * out: ring.
  * returns: RC_OK | RC_GONE: the membership is unknown. */
-RC_MUST_CHECK enum rc disk_ring_ask(uint32_t node_id, struct disk_ring *ring);
+enum rc disk_ring_ask(uint32_t node_id, struct disk_ring *ring);
 
 /* Detect in the image of a device what libblkid does not know: blocks of a quorum disk, and an sbd
  * device. */
@@ -151,9 +151,9 @@ void disk_decode(struct disk_device *dev);
 #define DISK_MIXED_HEADERS "the two copies of the header belong to different disks"
 
 /* Search for the signature of a filesystem, partition table or other format, using libblkid.
- * out: what, such as "a filesystem (ext4)". If it is NULL, every signature is removed instead.
+ * out: what, such as "a filesystem (ext4)". If it is nullptr, every signature is removed instead.
  * returns: RC_OK: there is none | RC_BUSY: there is one | RC_IO. */
-RC_MUST_CHECK enum rc disk_content_signature(const char *device, char *what, size_t size);
+enum rc disk_content_signature(const char *device, char *what, size_t size);
 
 /* ---- probe.c: latencies, and what they mean for dead_ms */
 

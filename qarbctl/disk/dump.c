@@ -144,13 +144,13 @@ static void show_text(const struct disk_seen *seen)
 			put_slot(i, &seen->slot[i]);
 }
 
-/* in: k, of a proposal under this ballot, or NULL. */
+/* in: k, of a proposal under this ballot, or nullptr. */
 static void json_ballot(struct emit *j, const char *key, const struct ballot *b, const uint64_t *k)
 {
 	emit_object(j, key);
 	emit_number(j, "counter", b->counter);
 	emit_number(j, "node", b->node_id);
-	if (k != NULL)
+	if (k != nullptr)
 		emit_number(j, "k", *k);
 	emit_close(j);
 }
@@ -168,7 +168,7 @@ static void json_set(struct emit *j, const char *key, uint64_t set)
 {
 	emit_list(j, key);
 	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i))
-		emit_number(j, NULL, i);
+		emit_number(j, nullptr, i);
 	emit_close(j);
 }
 
@@ -192,7 +192,7 @@ static void json_value(struct emit *j, const struct agreed_state *v)
 	emit_bool(j, "next_ring", v->grant.ahead == AHEAD_ON);
 	emit_list(j, "host_lives");
 	FOR_EACH_SLOT (i, value_named(v))
-		emit_digits(j, NULL, v->grant.host_life[i]);
+		emit_digits(j, nullptr, v->grant.host_life[i]);
 	emit_close(j);
 	emit_close(j);
 	json_set(j, "pending_slots", v->pending);
@@ -224,8 +224,8 @@ static void json_slot(struct emit *j, const struct slot *s)
 	emit_number(j, "weight", s->weight);
 	emit_bool(j, "watchdog_armed", s->watchdog_armed);
 	emit_number(j, "watchdog_ms", s->watchdog_ms);
-	json_ballot(j, "mbal", &s->mbal, NULL);
-	json_ballot(j, "leading", &s->leading, NULL);
+	json_ballot(j, "mbal", &s->mbal, nullptr);
+	json_ballot(j, "leading", &s->leading, nullptr);
 	json_ballot(j, "bal", &s->bal.ballot, &s->bal.k);
 	json_ballot(j, "seen", &s->seen.ballot, &s->seen.k);
 	json_value(j, &s->value);
@@ -234,12 +234,12 @@ static void json_slot(struct emit *j, const struct slot *s)
 	/* Always zero; the field stays for programs that read it. */
 	emit_list(j, "other");
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
-		json_ballot(j, NULL, &none.ballot, &none.k);
+		json_ballot(j, nullptr, &none.ballot, &none.k);
 	emit_close(j);
 	emit_number(j, "reads_format", slot_reads(s, READS_AHEAD) ? 2 : 1);
 	emit_list(j, "poison");
 	for (uint32_t i = 0; i < s->poison_count; i++) {
-		emit_object(j, NULL);
+		emit_object(j, nullptr);
 		emit_number(j, "node", s->poison[i].node_id);
 		emit_digits(j, "incarnation", s->poison[i].incarnation);
 		emit_close(j);
@@ -250,8 +250,8 @@ static void json_slot(struct emit *j, const struct slot *s)
 static void json_copies(struct emit *j, const enum rc *rc)
 {
 	emit_list(j, "copies");
-	emit_text(j, NULL, rc_text(rc[0]));
-	emit_text(j, NULL, rc_text(rc[1]));
+	emit_text(j, nullptr, rc_text(rc[0]));
+	emit_text(j, nullptr, rc_text(rc[1]));
 	emit_close(j);
 }
 
@@ -260,8 +260,8 @@ static void show_json(const struct disk_seen *seen)
 	const struct disk_header *h = &seen->h;
 	struct emit j;
 
-	emit_begin(&j, FORM_JSON, stdout, NULL);
-	emit_object(&j, NULL);
+	emit_begin(&j, FORM_JSON, stdout, nullptr);
+	emit_object(&j, nullptr);
 	emit_object(&j, "header");
 	emit_text(&j, "label", h->label);
 	emit_text(&j, "cluster", h->cluster_name);
@@ -285,7 +285,7 @@ static void show_json(const struct disk_seen *seen)
 
 		if (!is_shown(seen, i))
 			continue;
-		emit_object(&j, NULL);
+		emit_object(&j, nullptr);
 		emit_number(&j, "slot", i);
 		json_copies(&j, seen->slot[i].rc);
 		emit_bool(&j, "verified", newest->rc == RC_OK);

@@ -66,31 +66,31 @@ static bool read_defaults(const char *path, bool required, struct config *c)
 			"%s: totem.cluster_name = %s: must be at most %d characters without blanks",
 			path, cluster, NAME_SIZE - 1);
 	/* A node with a wrong id would have no slot. Errors in votes and totem do not matter. */
-	if (wrong_id != NULL)
+	if (wrong_id != nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, wrong_id);
 	/* The other nodes use the header's timings for a node until it has published its own. */
 	problems.count = 0;
 	for (size_t i = 0; i < ARRAY_SIZE(times); i++) {
 		config_take(&parser, times[i]);
-		given = given || config_text(&parser, times[i]) != NULL;
+		given = given || config_text(&parser, times[i]) != nullptr;
 	}
 	timing_derive(&c->policy);
 	if (given)
 		config_check_times(&c->policy, &problems);
 	if (problems.count != 0)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, problems.line[0]);
-	return (config_find(&items, DEVICE "timeout") != NULL &&
-		config_find(&items, DEVICE "sync_timeout") != NULL) ||
-	       (config_find(&items, "quorum.provider") != NULL && !config_has_device(&items));
+	return (config_find(&items, DEVICE "timeout") != nullptr &&
+		config_find(&items, DEVICE "sync_timeout") != nullptr) ||
+	       (config_find(&items, "quorum.provider") != nullptr && !config_has_device(&items));
 }
 
 /* Replace the nodes.  in: text, a comma-separated list of node ids. */
 static bool parse_nodes(const char *text, struct nodelist *nodes)
 {
-	struct members m = { 0 };
+	struct members m = {};
 	uint64_t n = 0;
 
-	for (char *rest = strdupa(text); rest != NULL;)
+	for (char *rest = strdupa(text); rest != nullptr;)
 		if (!number_read(strsep(&rest, ","), UINT32_MAX, &n) || n == 0 ||
 		    members_contain(&m, (uint32_t)n) || !members_add(&m, (uint32_t)n))
 			return false;
@@ -212,7 +212,7 @@ static uint32_t longest_rest_ms(const uint8_t *disk)
 }
 
 /* Refuse if a slot changes, because a node is then using the disk. --force does not override
- * this. in: label, of the disk if it is not to be overwritten anyway, or NULL. */
+ * this. in: label, of the disk if it is not to be overwritten anyway, or nullptr. */
 static void check_silent(struct disk_device *dev, const char *label)
 {
 	uint64_t wait_ms = longest_interval_ms(dev->now);
@@ -236,7 +236,7 @@ static void check_silent(struct disk_device *dev, const char *label)
 			   dev->then + headwire_slot_offset(n / 2, n % 2),
 			   HEADWIRE_BLOCK_SIZE) == 0)
 			continue;
-		if (label != NULL)
+		if (label != nullptr)
 			disk_fail(dev, COMMAND_UNSAFE,
 				  "already quorum disk '%s', and running nodes use it. %s", label,
 				  disk_target_advice(dev->path));
@@ -320,7 +320,7 @@ static void write_image(struct disk_device *dev, const struct disk_header *h)
  * in: h, the header of the new disk. */
 static void disk_replace(const char *device, const struct disk_header *h)
 {
-	struct blkdev_known old = blkdev_recall(NULL, h->label, h->cluster_name);
+	struct blkdev_known old = blkdev_recall(nullptr, h->label, h->cluster_name);
 	char path[BLKDEV_PATH_SIZE], other[BLKDEV_PATH_SIZE];
 	enum rc rc;
 
@@ -331,7 +331,7 @@ static void disk_replace(const char *device, const struct disk_header *h)
 		command_warn("%s: this node keeps using the old disk '%s', %s, which is still "
 			     "present; 'qarbctl disk accept %s' replaces it",
 			     device, h->label, path, device);
-	else if (blkdev_remember(NULL, h->label, h->cluster_name, h->facts.uuid, "") != RC_OK)
+	else if (blkdev_remember(nullptr, h->label, h->cluster_name, h->facts.uuid, "") != RC_OK)
 		command_warn("%s: the state directory cannot be written (%s), so this node waits "
 			     "for the old disk '%s'",
 			     device, strerror(errno), h->label);
@@ -355,7 +355,7 @@ static void write_disk(struct disk_device *dev, const struct init *i, const stru
 {
 	struct disk_header h = { .block_size = HEADWIRE_BLOCK_SIZE,
 				 .slot_offset = HEADWIRE_SLOT_OFFSET,
-				 .created_s = (uint64_t)time(NULL),
+				 .created_s = (uint64_t)time(nullptr),
 				 .lab = i->lab,
 				 .facts = { .slot_count = NODES_MAX,
 					    .timings = timing_of(&c->policy),
@@ -375,7 +375,8 @@ static void write_disk(struct disk_device *dev, const struct init *i, const stru
 	h.facts.uuid[8] = (uint8_t)((h.facts.uuid[8] & 0x3f) | 0x80);
 
 	errno = EIO;
-	if (i->force && !disk_is_remote(dev) && disk_content_signature(dev->path, NULL, 0) != RC_OK)
+	if (i->force && !disk_is_remote(dev) &&
+	    disk_content_signature(dev->path, nullptr, 0) != RC_OK)
 		disk_fail(dev, COMMAND_FAILED, "the old signatures on it could not be removed: %s",
 			  strerror(errno));
 	disk_require(dev,
@@ -415,7 +416,7 @@ static void inspect(struct disk_device *dev, struct init *i)
 	disk_decode(dev);
 	check_content(dev, i);
 	if (!i->while_running)
-		check_silent(dev, NULL);
+		check_silent(dev, nullptr);
 	disk_close(dev);
 }
 
@@ -438,7 +439,7 @@ int disk_init_main(int argc, char **argv)
 	const struct command_line line = { "disk init", disk_help, options, 1, 1, "one DEVICE" };
 
 	ctl_parse(&line, &argc, &argv);
-	if (i.label == NULL)
+	if (i.label == nullptr)
 		COMMAND_FAIL(COMMAND_USAGE, "--label NAME is needed");
 	if (!headwire_label_allowed(i.label))
 		COMMAND_FAIL(COMMAND_USAGE,
@@ -458,7 +459,7 @@ int disk_accept_main(int argc, char **argv)
 {
 	static struct disk_device storage;
 	struct disk_device *dev = disk_begin(&storage);
-	const struct command_line line = { "disk accept", disk_help, NULL, 1, 1, "one DEVICE" };
+	const struct command_line line = { "disk accept", disk_help, nullptr, 1, 1, "one DEVICE" };
 	const struct disk_header *h = &dev->seen.h;
 	const struct arbiter_kind *kind;
 	static struct config c;
@@ -482,7 +483,7 @@ int disk_accept_main(int argc, char **argv)
 		disk_fail(dev, COMMAND_FAILED,
 			  "belongs to cluster '%s', but this node belongs to '%s'", h->cluster_name,
 			  c.cluster_name);
-	if (blkdev_remember(NULL, h->label, h->cluster_name, h->facts.uuid, "") != RC_OK)
+	if (blkdev_remember(nullptr, h->label, h->cluster_name, h->facts.uuid, "") != RC_OK)
 		disk_fail(dev, COMMAND_FAILED, "the state directory cannot be written: %s",
 			  strerror(errno));
 	(void)printf("%s: this node uses this disk for label '%s' now, uuid %s\n", argv[0],

@@ -19,13 +19,13 @@ static void print_disk(void *context, const struct blkdev_seen *d)
 	struct list *l = context;
 	char uuid[HEADWIRE_UUID_TEXT_SIZE];
 
-	if (h == NULL) {
+	if (h == nullptr) {
 		command_warn("%s does not answer, and is left out", d->path);
 		return;
 	}
 	headwire_uuid_text(h->facts.uuid, uuid);
 	if (l->output == FORM_JSON) {
-		emit_object(&l->json, NULL);
+		emit_object(&l->json, nullptr);
 		emit_text(&l->json, "label", h->label);
 		emit_text(&l->json, "cluster", h->cluster_name);
 		emit_text(&l->json, "device", d->path);
@@ -61,7 +61,7 @@ int disk_list_main(int argc, char **argv)
 		{ "output-as", 'o', .form = &l.output, .allowed = "text or json" },
 		{ 0 },
 	};
-	const struct command_line line = { "disk list", disk_help, options, 0, INT_MAX, NULL };
+	const struct command_line line = { "disk list", disk_help, options, 0, INT_MAX, nullptr };
 	const struct blkdev_seen loaded = { .path = dev->path, .header = &dev->seen.h };
 	int exit_code = COMMAND_DONE;
 
@@ -70,12 +70,12 @@ int disk_list_main(int argc, char **argv)
 		return command_refuse(COMMAND_NOT_PERMITTED,
 				      "not permitted to read block devices: this needs root");
 	if (l.output == FORM_JSON) {
-		emit_begin(&l.json, FORM_JSON, stdout, NULL);
-		emit_object(&l.json, NULL);
+		emit_begin(&l.json, FORM_JSON, stdout, nullptr);
+		emit_object(&l.json, nullptr);
 		emit_list(&l.json, "disks");
 	}
 	if (argc == 0)
-		blkdev_scan("", NULL, print_disk, &l);
+		blkdev_scan("", nullptr, print_disk, &l);
 	for (int i = 0; i < argc; i++) {
 		int one = disk_load(dev, argv[i]);
 

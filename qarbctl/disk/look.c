@@ -9,7 +9,7 @@
 enum { LOOK_INTERVALS = 3, LOOK_SPARE_MS = 150 };
 
 /* What the last disk_look() has read. */
-static _Alignas(BLKDEV_ALIGN) uint8_t image[HEADWIRE_DISK_SIZE];
+static alignas(BLKDEV_ALIGN) uint8_t image[HEADWIRE_DISK_SIZE];
 static struct disk_header header;
 
 static bool look_read(const struct config *c, uint32_t arbiter)
@@ -53,7 +53,7 @@ bool disk_is_among(const struct config *c, uint32_t arbiter, const struct config
 	return false;
 }
 
-/* returns: the newest block of a slot, valid until the next call; NULL unless it is the block of
+/* returns: the newest block of a slot, valid until the next call; nullptr unless it is the block of
  * one of these nodes. */
 static const struct slot *look_at_slot(uint32_t index, const struct members *nodes)
 {
@@ -62,8 +62,8 @@ static const struct slot *look_at_slot(uint32_t index, const struct members *nod
 
 	if (slotwire_choose(image + headwire_slot_offset(index, 0), header.facts.uuid, index,
 			    &newest, &fingerprint) != RC_OK)
-		return NULL;
-	return members_contain(nodes, newest.slot.node_id) ? &newest.slot : NULL;
+		return nullptr;
+	return members_contain(nodes, newest.slot.node_id) ? &newest.slot : nullptr;
 }
 
 /* No daemon rests for longer, whatever the slot claims. */
@@ -75,14 +75,14 @@ uint32_t disk_rest_ms(const struct slot *s)
 uint32_t disk_find_writer(const struct config *c, uint32_t arbiter, const struct members *nodes)
 {
 	uint32_t interval_ms = c->policy.interval_ms, rest_ms = 0;
-	uint64_t sequence[NODES_MAX] = { 0 };
+	uint64_t sequence[NODES_MAX] = {};
 	const struct slot *s;
 
 	if (disk_look(c, arbiter) != DISK_IN_SERVICE)
 		return 0;
 	for (uint32_t n = 0; n < NODES_MAX; n++) {
 		s = look_at_slot(n, nodes);
-		if (s == NULL)
+		if (s == nullptr)
 			continue;
 		sequence[n] = s->sequence;
 		interval_ms = max_u32(interval_ms, s->timings.interval_ms);
@@ -95,7 +95,7 @@ uint32_t disk_find_writer(const struct config *c, uint32_t arbiter, const struct
 		return 0;
 	for (uint32_t n = 0; n < NODES_MAX; n++) {
 		s = look_at_slot(n, nodes);
-		if (s != NULL && s->sequence != sequence[n])
+		if (s != nullptr && s->sequence != sequence[n])
 			return s->node_id;
 	}
 	return 0;

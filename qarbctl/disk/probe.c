@@ -37,9 +37,8 @@ struct probe {
 
 static volatile sig_atomic_t probe_ended;
 
-static void end_early(int number)
+static void end_early(int)
 {
-	(void)number;
 	probe_ended = 1;
 }
 
@@ -177,7 +176,7 @@ static void prepare_probe(struct disk_device *dev, struct probe *p)
 					      : RC_TOOSMALL;
 	p->quorum_disk = rc == RC_OK || rc == RC_PARTIAL;
 	p->paired = kind_of(dev->path)->pairs_requests;
-	if (access_ops_of(dev->path)->trial != NULL && p->write)
+	if (access_ops_of(dev->path)->trial != nullptr && p->write)
 		disk_fail(
 			dev, COMMAND_USAGE,
 			"--write cannot be used with a %s: 'qarbctl disk test' measures its writes",
@@ -238,7 +237,7 @@ static void run_probe(struct disk_device *dev, struct probe *p)
 		one_beat(dev, p);
 		clock_sleep_ms(PACE_MS);
 	}
-	(void)sigaction(SIGINT, &before, NULL);
+	(void)sigaction(SIGINT, &before, nullptr);
 	if (p->beat.count == 0)
 		disk_fail(dev, COMMAND_FAILED,
 			  "no heartbeat completed: %" PRIu64 " reads or writes failed", p->failed);
@@ -317,7 +316,7 @@ static void sample_json(struct emit *j, const char *key, const struct disk_laten
 	for (uint32_t i = 0; i < DISK_PROBE_BUCKETS; i++) {
 		if (s->bucket[i] == 0)
 			continue;
-		emit_object(j, NULL);
+		emit_object(j, nullptr);
 		if (i + 1 < DISK_PROBE_BUCKETS)
 			emit_number(j, "below_us", bucket_us(i));
 		emit_number(j, "count", s->bucket[i]);
@@ -335,8 +334,8 @@ static void show_json(const struct disk_device *dev, const struct probe *p)
 
 	if (p->paired)
 		advised = times_least_dead_ms(times_line_beat_ms(p->round_trip_ms) * 1000);
-	emit_begin(&j, FORM_JSON, stdout, NULL);
-	emit_object(&j, NULL);
+	emit_begin(&j, FORM_JSON, stdout, nullptr);
+	emit_object(&j, nullptr);
 	emit_text(&j, "device", dev->path);
 	emit_bool(&j, "quorum_disk", p->quorum_disk);
 	emit_bool(&j, "written", p->write);
@@ -357,7 +356,7 @@ int disk_probe_main(int argc, char **argv)
 	struct disk_device *dev = disk_begin(&storage);
 	struct probe p = { .seconds = SECONDS_DEFAULT };
 	enum command_form form = FORM_TEXT;
-	const char *scratch = NULL;
+	const char *scratch = nullptr;
 	const struct command_option options[] = {
 		{ "seconds", 0, .number = &p.seconds, .least = 1, .most = SECONDS_MAX },
 		{ "write", 0, .flag = &p.write },
@@ -368,7 +367,7 @@ int disk_probe_main(int argc, char **argv)
 	const struct command_line line = { "disk probe", disk_help, options, 1, 1, "one DEVICE" };
 
 	ctl_parse(&line, &argc, &argv);
-	p.scratch_given = scratch != NULL;
+	p.scratch_given = scratch != nullptr;
 	if (p.scratch_given &&
 	    (!number_read(scratch, INT64_MAX, &p.scratch) || p.scratch % BLOCK != 0))
 		COMMAND_FAIL(COMMAND_USAGE,
@@ -376,7 +375,7 @@ int disk_probe_main(int argc, char **argv)
 			     scratch, BLOCK);
 	if (p.scratch_given && !p.write)
 		COMMAND_FAIL(COMMAND_USAGE, "--scratch requires --write");
-	ctl_require(disk_target(dev, CTL_CONFIG, argv[0], NULL));
+	ctl_require(disk_target(dev, CTL_CONFIG, argv[0], nullptr));
 	disk_open(dev, p.write);
 	prepare_probe(dev, &p);
 	run_probe(dev, &p);

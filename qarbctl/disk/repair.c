@@ -257,7 +257,7 @@ static void write_slot(struct disk_device *dev, struct repair *r, uint32_t slot_
 {
 	struct slot s = { .node_id = r->node_id, .state = SLOT_NEVER, .cast = CAST_UNKNOWN };
 	size_t offset = headwire_slot_offset(slot_index, 0);
-	uint64_t now_s = (uint64_t)time(NULL);
+	uint64_t now_s = (uint64_t)time(nullptr);
 
 	/* Another node may have changed the disk meanwhile: use what is there now. */
 	read_disk(dev, r);
@@ -315,7 +315,7 @@ int disk_repair_main(int argc, char **argv)
 {
 	static struct disk_device storage;
 	struct disk_device *dev = disk_begin(&storage);
-	struct repair r = { 0 };
+	struct repair r = {};
 	bool restore = false;
 	uint64_t node_id = 0;
 	const struct command_option options[] = {
@@ -336,7 +336,7 @@ int disk_repair_main(int argc, char **argv)
 	if (restore && node_id != 0)
 		COMMAND_FAIL(COMMAND_USAGE,
 			     "--header and --clear-slot are two steps: run it with --header first");
-	ctl_require(disk_target(dev, CTL_CONFIG, argv[0], NULL));
+	ctl_require(disk_target(dev, CTL_CONFIG, argv[0], nullptr));
 	disk_open(dev, restore || r.confirmed);
 	read_disk(dev, &r);
 	if (restore || r.confirmed)

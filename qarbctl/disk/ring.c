@@ -13,7 +13,7 @@
 static enum rc ask_node(cmap_handle_t handle, uint32_t node_id, struct disk_ring *ring)
 {
 	const char *key = text_make("runtime.members.%u.status", node_id);
-	char *status = NULL;
+	char *status = nullptr;
 	cs_error_t error;
 
 	(void)cmap_get_uint32(handle, "runtime.votequorum.this_node_id", &ring->self);
@@ -33,7 +33,7 @@ static enum rc ask_node(cmap_handle_t handle, uint32_t node_id, struct disk_ring
  * invalid value or a failed reload, the daemon still uses an old value that is unknown here. */
 static uint32_t ask_time(cmap_handle_t handle, const char *key, uint32_t usual_ms, uint32_t most_ms)
 {
-	char *text = NULL;
+	char *text = nullptr;
 	int32_t reloaded = 0;
 	uint64_t ms = usual_ms;
 
@@ -50,7 +50,7 @@ static uint32_t ask_time(cmap_handle_t handle, const char *key, uint32_t usual_m
 enum rc disk_ring_ask(uint32_t node_id, struct disk_ring *ring)
 {
 	cmap_handle_t handle;
-	char *name = NULL;
+	char *name = nullptr;
 	unsigned int error;
 	enum rc rc;
 

@@ -36,8 +36,8 @@ static void show_json(const char *path, const struct trial *t)
 	bool passed = t->passed == TRIAL_STEP_COUNT;
 	struct emit j;
 
-	emit_begin(&j, FORM_JSON, stdout, NULL);
-	emit_object(&j, NULL);
+	emit_begin(&j, FORM_JSON, stdout, nullptr);
+	emit_object(&j, nullptr);
 	emit_text(&j, "device", path);
 	emit_bool(&j, "passed", passed);
 	emit_text(&j, "failure", arbiter_failure_words[t->failure]);
@@ -67,10 +67,10 @@ int disk_test_main(int argc, char **argv)
 	enum rc rc;
 
 	ctl_parse(&line, &argc, &argv);
-	if (access_ops_of(argv[0])->trial == NULL)
+	if (access_ops_of(argv[0])->trial == nullptr)
 		COMMAND_FAIL(COMMAND_USAGE, "BUCKET must be s3://BUCKET/PREFIX or "
 					    "azure://ACCOUNT/CONTAINER/PREFIX");
-	ctl_require(disk_target(dev, CTL_CONFIG, argv[0], NULL));
+	ctl_require(disk_target(dev, CTL_CONFIG, argv[0], nullptr));
 	rc = access_ops_of(dev->path)->trial(dev->path, &t);
 	(form == FORM_JSON ? show_json : show_text)(dev->path, &t);
 	(void)fflush(stdout);

@@ -24,10 +24,11 @@ static bool block_corosync(uint32_t seconds)
 	const char *ports = "5405, 5406, 5407, 5408, 5409, 5410, 5411, 5412";
 	const char *rules;
 
-	ctl_read(NULL, &items);
+	ctl_read(nullptr, &items);
 	for (uint32_t i = 0; i < items.count; i++)
-		if (strstr(items.item[i].key, ".mcastport") != NULL)
-			ports = text_make("%s, %lu", ports, strtoul(items.item[i].value, NULL, 10));
+		if (strstr(items.item[i].key, ".mcastport") != nullptr)
+			ports = text_make("%s, %lu", ports,
+					  strtoul(items.item[i].value, nullptr, 10));
 	rules = text_make(
 		"add " TABLE "; delete " TABLE "; " TABLE " {"
 		" set ports { type inet_service; timeout %us; elements = { %s }; };"
@@ -49,16 +50,16 @@ static long parent_of(const char *stat, const char *prefix)
 	(void)smallfile_read(AT_FDCWD, stat, 0, text, sizeof(text) - 1);
 	name = strchr(text, '(');
 	end = strrchr(text, ')');
-	if (name == NULL || end == NULL || strncmp(name + 1, prefix, strlen(prefix)) != 0)
+	if (name == nullptr || end == nullptr || strncmp(name + 1, prefix, strlen(prefix)) != 0)
 		return 0;
-	return strtol(end + strlen(") S"), NULL, 10);
+	return strtol(end + strlen(") S"), nullptr, 10);
 }
 
 /* Unlike SIGSTOP, a tracer's stop ends with the tracer. */
 static bool pause_process(pid_t pid)
 {
-	return ptrace(PTRACE_SEIZE, pid, NULL, NULL) == 0 &&
-	       ptrace(PTRACE_INTERRUPT, pid, NULL, NULL) == 0;
+	return ptrace(PTRACE_SEIZE, pid, nullptr, nullptr) == 0 &&
+	       ptrace(PTRACE_INTERRUPT, pid, nullptr, nullptr) == 0;
 }
 
 /* Pause the children whose name begins with the prefix. in: parent, 0 if it was not found. */
@@ -68,9 +69,9 @@ static bool pause_children(long parent, const char *prefix)
 	glob_t all;
 
 	errno = ESRCH;
-	if (parent != 0 && glob("/proc/[0-9]*/stat", 0, NULL, &all) == 0) {
+	if (parent != 0 && glob("/proc/[0-9]*/stat", 0, nullptr, &all) == 0) {
 		for (size_t i = 0; i < all.gl_pathc; i++) {
-			pid_t pid = (pid_t)strtol(all.gl_pathv[i] + strlen("/proc/"), NULL, 10);
+			pid_t pid = (pid_t)strtol(all.gl_pathv[i] + strlen("/proc/"), nullptr, 10);
 
 			if (parent_of(all.gl_pathv[i], prefix) == parent)
 				paused += pause_process(pid);

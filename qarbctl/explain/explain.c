@@ -46,13 +46,14 @@ struct explain_options {
 	bool doubled;		    /* two parts of some split had the vote */
 };
 
-/* Parse a list such as 1,2,3. in: text, or NULL for no nodes. in, out: taken, the nodes so far. */
+/* Parse a list such as 1,2,3. in: text, or nullptr for no nodes. in, out: taken, the nodes so
+ * far. */
 static struct members parse_nodes(const struct config *c, const char *option, const char *text,
 				  struct members *taken)
 {
-	struct members nodes = { 0 };
+	struct members nodes = {};
 
-	for (char *rest = text != NULL ? strdupa(text) : NULL; rest != NULL;) {
+	for (char *rest = text != nullptr ? strdupa(text) : nullptr; rest != nullptr;) {
 		const char *word = strsep(&rest, ",");
 		uint32_t i = ctl_find_node(c, word, text_make("%s: ", option), "");
 
@@ -76,7 +77,7 @@ static void parse_weights(const struct explain_options *o, uint32_t weight[NODES
 		uint32_t i = o->c->nodes.count;
 		uint64_t n;
 
-		if (value != NULL)
+		if (value != nullptr)
 			i = ctl_find_node(o->c, text_make("%.*s", (int)(value - text), text),
 					  "--weight: ", "");
 		if (i == o->c->nodes.count || !number_read(value + 1, UINT32_MAX, &n))
@@ -123,13 +124,13 @@ static void take_live(struct explain_options *o, uint32_t weight[NODES_MAX])
 	}
 }
 
-/* returns: the votes of these nodes, or of all if m is NULL, plus those of the device. */
+/* returns: the votes of these nodes, or of all if m is nullptr, plus those of the device. */
 static uint32_t votes_of(const struct config *c, const struct members *m)
 {
 	uint32_t votes = 0, all = config_total_votes(c);
 
 	for (uint32_t i = 0; i < c->nodes.count; i++)
-		if (m == NULL || members_contain(m, c->nodes.node_id[i]))
+		if (m == nullptr || members_contain(m, c->nodes.node_id[i]))
 			votes += c->nodes.votes[i];
 	if (c->device_votes != 0 || all != c->nodes.count)
 		return votes + c->device_votes;
@@ -168,7 +169,7 @@ static void show_with_fencing(const struct predict_split *s, const struct predic
 static void show_text(const struct explain_options *o, const char *first,
 		      const struct predict_split *s, const struct predict_result *r)
 {
-	uint32_t total = votes_of(o->c, NULL);
+	uint32_t total = votes_of(o->c, nullptr);
 	uint32_t votes;
 
 	(void)printf("%-24s ", first);
@@ -192,14 +193,14 @@ static void show_json(struct explain_options *o, const struct predict_split *s,
 {
 	struct emit *j = &o->json;
 
-	emit_object(j, NULL);
+	emit_object(j, nullptr);
 	emit_numbers(j, "unfit", s->unfit.node_id, s->unfit.count);
 	emit_numbers(j, "unable", s->unable.node_id, s->unable.count);
 	emit_numbers(j, "cut_off", s->cut_off.node_id, s->cut_off.count);
 	emit_numbers(j, "ran_last", s->last.node_id, s->last.count);
 	emit_list(j, "parts");
 	for (uint32_t k = 0; k < s->count; k++)
-		emit_numbers(j, NULL, s->part[k].node_id, s->part[k].count);
+		emit_numbers(j, nullptr, s->part[k].node_id, s->part[k].count);
 	emit_close(j);
 	emit_bool(j, "granted", r->winner != s->count);
 	if (r->winner != s->count) {
@@ -210,11 +211,12 @@ static void show_json(struct explain_options *o, const struct predict_split *s,
 		emit_number(j, "votes", votes_of(o->c, &s->part[r->winner]));
 	}
 	emit_bool(j, "cold", r->cold);
-	emit_number(j, "expected_votes", votes_of(o->c, NULL));
+	emit_number(j, "expected_votes", votes_of(o->c, nullptr));
 	emit_close(j);
 }
 
-/* in: first, the beginning of the line, or NULL to print no text. returns: the winner's index. */
+/* in: first, the beginning of the line, or nullptr to print no text. returns: the winner's
+ * index. */
 static uint32_t explain_case(struct explain_options *o, const char *first,
 			     const struct predict_split *s)
 {
@@ -224,7 +226,7 @@ static uint32_t explain_case(struct explain_options *o, const char *first,
 	o->doubled = o->doubled || r.doubled;
 	if (o->output == FORM_JSON)
 		show_json(o, s, &r);
-	else if (first != NULL)
+	else if (first != nullptr)
 		show_text(o, first, s, &r);
 	return r.winner;
 }
@@ -252,7 +254,7 @@ static void explain_one(struct explain_options *o, struct predict_split *s)
 				   s);
 	}
 	only_fit(o, s, s->count);
-	o->unfit_other += explain_case(o, NULL, s) != winner;
+	o->unfit_other += explain_case(o, nullptr, s) != winner;
 }
 
 /* Show all splits that extend s, which has the nodes before node i. Each node joins one of the
@@ -274,17 +276,18 @@ static void explain_all(struct explain_options *o, const struct predict_split *s
 static int explain_config(struct explain_options *o)
 {
 	struct predict_split *s = &o->state;
-	uint32_t weight[NODES_MAX] = { 0 };
-	struct members taken = { 0 };
+	uint32_t weight[NODES_MAX] = {};
+	struct members taken = {};
 
 	parse_weights(o, weight);
-	s->unfit = parse_nodes(o->c, "--unfit", o->unfit, &(struct members){ 0 });
-	s->unable = parse_nodes(o->c, "--standby", o->standby, &(struct members){ 0 });
-	s->last = parse_nodes(o->c, "--cold", o->cold, &(struct members){ 0 });
+	s->unfit = parse_nodes(o->c, "--unfit", o->unfit, &(struct members){});
+	s->unable = parse_nodes(o->c, "--standby", o->standby, &(struct members){});
+	s->last = parse_nodes(o->c, "--cold", o->cold, &(struct members){});
 	/* No node is in two parts, so there are at most NODES_MAX parts. */
-	for (char *rest = o->split != NULL ? strdupa(o->split) : NULL; rest != NULL; s->count++)
+	for (char *rest = o->split != nullptr ? strdupa(o->split) : nullptr; rest != nullptr;
+	     s->count++)
 		s->part[s->count] = parse_nodes(o->c, "--split", strsep(&rest, "/"), &taken);
-	if (o->split == NULL && (o->c->nodes.count < 2 || o->c->nodes.count > EXPLAIN_ALL_MAX))
+	if (o->split == nullptr && (o->c->nodes.count < 2 || o->c->nodes.count > EXPLAIN_ALL_MAX))
 		return command_refuse(COMMAND_USAGE,
 				      "the cluster has %u nodes; all splits can be shown only for "
 				      "2 to %d nodes: use --split",
@@ -299,10 +302,10 @@ static int explain_config(struct explain_options *o)
 		return command_refuse(COMMAND_FAILED,
 				      "the nodes do not get the vote even without a split");
 	if (o->output == FORM_JSON) {
-		emit_begin(&o->json, FORM_JSON, stdout, NULL);
-		emit_list(&o->json, NULL);
+		emit_begin(&o->json, FORM_JSON, stdout, nullptr);
+		emit_list(&o->json, nullptr);
 	}
-	if (o->split != NULL)
+	if (o->split != nullptr)
 		explain_one(o, s);
 	else
 		explain_all(o, s, 0);
@@ -324,7 +327,7 @@ int explain_main(int argc, char **argv)
 {
 	static struct config config;
 	struct explain_options o = { .c = &config };
-	const char *path = NULL;
+	const char *path = nullptr;
 	const struct command_option options[] = {
 		{ "split", 's', .text = &o.split },
 		{ "unfit", 'u', .text = &o.unfit },
@@ -335,11 +338,11 @@ int explain_main(int argc, char **argv)
 		{ "output-as", 'o', .form = &o.output, .allowed = "text or json" },
 		{ 0 },
 	};
-	const struct command_line line = { "explain", explain_help, options, 0, 0, NULL };
+	const struct command_line line = { "explain", explain_help, options, 0, 0, nullptr };
 
 	ctl_parse(&line, &argc, &argv);
 	ctl_config(path, &config);
-	o.live = path == NULL && o.unfit == NULL && o.standby == NULL && o.cold == NULL &&
-		 o.weights.count == 0;
+	o.live = path == nullptr && o.unfit == nullptr && o.standby == nullptr &&
+		 o.cold == nullptr && o.weights.count == 0;
 	return explain_config(&o);
 }

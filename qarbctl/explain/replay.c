@@ -43,8 +43,8 @@ struct replay {
 };
 
 /* Print why the replay stops at this line. returns: false. */
-__attribute__((format(printf, 2, 3))) static bool replay_stop(uint64_t line, const char *format,
-							      ...)
+[[gnu::format(printf, 2, 3)]]
+static bool replay_stop(uint64_t line, const char *format, ...)
 {
 	va_list ap;
 
@@ -120,7 +120,7 @@ static bool replay_snapshot(struct replay *r, const char *line, size_t length)
 
 	if (!replay_batch_done(r))
 		return false;
-	if (data == NULL || strncmp(line, head, strlen(head)) != 0)
+	if (data == nullptr || strncmp(line, head, strlen(head)) != 0)
 		return replay_stop(r->line_number, "the snapshot was written by another version: "
 						   "use that version's qarbctl");
 	data += strlen(" data=");
@@ -159,11 +159,11 @@ static bool replay_file(struct replay *r, const char *path)
 {
 	FILE *f = strcmp(path, "-") == 0 ? stdin : fopen(path, "r");
 	bool same = true;
-	char *line = NULL;
+	char *line = nullptr;
 	size_t size = 0;
 	ssize_t n;
 
-	if (f == NULL)
+	if (f == nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, strerror(errno));
 	while (same && (n = getline(&line, &size, f)) > 0) {
 		r->line_number++;
@@ -183,7 +183,7 @@ static bool replay_file(struct replay *r, const char *path)
 
 int replay_main(int argc, char **argv)
 {
-	const struct command_line line = { "replay", replay_help, NULL, 1, 1, "one file" };
+	const struct command_line line = { "replay", replay_help, nullptr, 1, 1, "one file" };
 	static struct replay r;
 
 	ctl_parse(&line, &argc, &argv);
@@ -199,7 +199,7 @@ int replay_main(int argc, char **argv)
 
 int trace_main(int argc, char **argv)
 {
-	const struct command_line line = { "trace", trace_help, NULL, 0, 0, NULL };
+	const struct command_line line = { "trace", trace_help, nullptr, 0, 0, nullptr };
 
 	ctl_parse(&line, &argc, &argv);
 	(void)puts(ctl_answer(&(struct ipc_request){ .type = IPC_TRACE })->text);

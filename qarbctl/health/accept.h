@@ -5,9 +5,9 @@
 
 #include "qarbctl/health/problem.h"
 
-/* in: list, of codes between commas or blanks; or NULL. */
+/* in: list, of codes between commas or blanks; or nullptr. */
 bool accept_list_has(const char *list, const char *code);
-/* Find the next code that cannot be accepted.  in and out: list.  returns: why not, or NULL. */
+/* Find the next code that cannot be accepted.  in and out: list.  returns: why not, or nullptr. */
 const char *accept_next_mistake(const char **list);
 /* End the program unless each code can be accepted.  in: source, the key or option. */
 void accept_require_valid(const char *source, const char *list);

@@ -43,7 +43,7 @@ static struct config check_config;
 /* Read the timeout of sbd from the header of its disk, a big-endian number. */
 static bool check_ask_sbd(const char *device, uint32_t *seconds)
 {
-	static _Alignas(BLKDEV_ALIGN) uint8_t block[BLKDEV_ALIGN];
+	static alignas(BLKDEV_ALIGN) uint8_t block[BLKDEV_ALIGN];
 	bool known;
 	struct access io;
 
@@ -61,7 +61,7 @@ static void check_node_ids(const struct config_items *items, const struct config
 {
 	const char *transport = config_find(items, "totem.transport");
 
-	if (transport != NULL && strcmp(transport, "knet") != 0)
+	if (transport != nullptr && strcmp(transport, "knet") != 0)
 		return;
 	for (uint32_t i = 0; i < c->nodes.count; i++) {
 		if (c->nodes.node_id[i] <= UINT16_MAX)
@@ -82,7 +82,7 @@ static void check_sbd(const char *sbd, const struct config_items *items, const s
 	struct policy longest = c->policy;
 	uint64_t ms;
 
-	if (written != NULL && number_read(written, UINT32_MAX, &ms))
+	if (written != nullptr && number_read(written, UINT32_MAX, &ms))
 		longest.sync_timeout_ms = max_u32(longest.sync_timeout_ms, (uint32_t)ms);
 	if (!sbd_spares(sbd, &longest, &check_problems) ||
 	    !sbd_allows(sbd, &c->policy, &check_problems))
@@ -108,27 +108,28 @@ static void check_path_failover(const struct config *c)
 /* returns: the first line with an error, else the first line, without its log prefix. */
 static const char *check_complaint(char *text)
 {
-	const char *first = NULL;
+	const char *first = nullptr;
 
-	for (const char *line; (line = strsep(&text, "\r\n")) != NULL;) {
+	for (const char *line; (line = strsep(&text, "\r\n")) != nullptr;) {
 		const char *head = strstr(line, "] "), *error = strstr(line, "error");
 
-		if (head != NULL && error != NULL && error < head)
+		if (head != nullptr && error != nullptr && error < head)
 			return head + 2;
-		if (first == NULL && line[0] != 0)
+		if (first == nullptr && line[0] != 0)
 			first = line;
 	}
-	return first != NULL ? first : "see the log of corosync";
+	return first != nullptr ? first : "see the log of corosync";
 }
 
-/* Ask corosync whether it would start. in: path, or NULL for corosync's default file. */
+/* Ask corosync whether it would start. in: path, or nullptr for corosync's default file. */
 static enum check_place check_ask_corosync(const char *path)
 {
-	const char *const argv[] = { "corosync", "-t", path != NULL ? "-c" : NULL, path, NULL };
+	const char *const argv[] = { "corosync", "-t", path != nullptr ? "-c" : nullptr, path,
+				     nullptr };
 	const struct child_options o = { .drop_stdout = true,
 					 .output_max = COROSYNC_CHECK_OUTPUT_SIZE,
 					 .timeout_ms = COROSYNC_CHECK_WAIT_MS };
-	char *text = NULL;
+	char *text = nullptr;
 	/* corosync reads its key and opens its log, which only root may do. */
 	int code = geteuid() == 0 ? child_run(argv, &o, &text) : CHILD_NOT_RUN;
 	const char *why = text_make("%s", check_complaint(text));
@@ -141,7 +142,7 @@ static enum check_place check_ask_corosync(const char *path)
 	if (code == CHILD_TIMED_OUT)
 		COMMAND_FAIL(COMMAND_FAILED, "corosync -t: no answer within %d s",
 			     COROSYNC_CHECK_WAIT_MS / 1000);
-	if (path == NULL || strstr(why, "local host") == NULL)
+	if (path == nullptr || strstr(why, "local host") == nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "corosync does not start with it: %s", why);
 	return CHECK_ELSEWHERE;
 }
@@ -164,7 +165,7 @@ enum rc check_warn_of_node(const struct config *c, const char *sbd, bool labels,
 	if (labels)
 		config_warn_labels(c, warnings);
 	rc = sbd_warn(sbd, check_ask_sbd, &c->policy, warnings);
-	nowayout_warn(NULL, c, warnings);
+	nowayout_warn(nullptr, c, warnings);
 	return rc;
 }
 
@@ -174,14 +175,14 @@ static void check_accepted(const struct config_items *items)
 	const char *key = config_keys[KEY_accept].name;
 	const char *list = config_find(items, key), *mistake;
 
-	while ((mistake = accept_next_mistake(&list)) != NULL)
+	while ((mistake = accept_next_mistake(&list)) != nullptr)
 		(void)printf("warning: %s: %s\n", key, mistake);
 }
 
 int check_main(int argc, char **argv)
 {
-	const char *path = NULL;
-	const char *sbd = NULL;
+	const char *path = nullptr;
+	const char *sbd = nullptr;
 	const char *text;
 	struct stat file;
 	enum check_place place;
@@ -191,12 +192,12 @@ int check_main(int argc, char **argv)
 		{ "sbd", 's', .text = &sbd },
 		{ 0 },
 	};
-	const struct command_line line = { "check", check_help, options, 0, 0, NULL };
+	const struct command_line line = { "check", check_help, options, 0, 0, nullptr };
 
 	ctl_parse(&line, &argc, &argv);
 	text = ctl_read(path, &check_items);
 	/* A pipe can be read only once, so corosync gets a copy. */
-	if (path != NULL && stat(path, &file) == 0 && !S_ISREG(file.st_mode))
+	if (path != nullptr && stat(path, &file) == 0 && !S_ISREG(file.st_mode))
 		path = ctl_memory_file(text);
 	ctl_validate(&check_items, &check_config);
 	check_sbd(sbd, &check_items, &check_config);

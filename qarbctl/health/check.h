@@ -8,8 +8,8 @@
 /* Add the warnings that depend on this machine.
  * in: sbd, as for sbd_warn(); labels, whether to search all disks for them, which needs root.
  * returns: as sbd_warn(). */
-RC_MUST_CHECK enum rc check_warn_of_node(const struct config *c, const char *sbd, bool labels,
-					 struct config_problems *warnings);
+enum rc check_warn_of_node(const struct config *c, const char *sbd, bool labels,
+			   struct config_problems *warnings);
 
 /* End the program if corosync would not start with this file on this node. */
 void check_require_corosync(const char *path);

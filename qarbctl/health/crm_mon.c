@@ -12,11 +12,11 @@ xmlXPathContext *crm_mon_open(struct health *h)
 	const xmlNode *state;
 
 	/* If the CIB manager hangs, wait for it only once. */
-	if (health_cib(h) == NULL)
-		return NULL;
+	if (health_cib(h) == nullptr)
+		return nullptr;
 	state = health_crm_mon(h);
-	x = state != NULL ? xmlXPathNewContext(state->doc) : NULL;
-	if (x == NULL)
+	x = state != nullptr ? xmlXPathNewContext(state->doc) : nullptr;
+	if (x == nullptr)
 		health_raise_unchecked(h, "crm_mon has failed");
 	return x;
 }
@@ -31,7 +31,7 @@ const char *crm_mon_text(xmlXPathContext *x, xmlNode *from, const char *path)
 {
 	xmlXPathObject *found = xmlXPathNodeEval(from, (const xmlChar *)path, x);
 	xmlChar *value = xmlXPathCastToString(found);
-	const char *text = text_make("%s", value != NULL ? (const char *)value : "");
+	const char *text = text_make("%s", value != nullptr ? (const char *)value : "");
 
 	xmlFree(value);
 	xmlXPathFreeObject(found);
@@ -49,7 +49,7 @@ long long crm_mon_end_s(xmlXPathContext *x, xmlNode *from, const char *path)
 	const char *text = crm_mon_text(x, from, text_make("%s/@completed", path));
 	struct tm end = { .tm_isdst = -1 };
 
-	return strptime(text, "%F %T", &end) != NULL ? mktime(&end) : 0;
+	return strptime(text, "%F %T", &end) != nullptr ? mktime(&end) : 0;
 }
 
 xmlNode *crm_mon_root(const xmlXPathContext *x)
@@ -61,6 +61,6 @@ xmlXPathObject *crm_mon_select(xmlXPathContext *x, const char *path, int *count)
 {
 	xmlXPathObject *found = xmlXPathEval((const xmlChar *)path, x);
 
-	*count = found != NULL ? xmlXPathNodeSetGetLength(found->nodesetval) : 0;
+	*count = found != nullptr ? xmlXPathNodeSetGetLength(found->nodesetval) : 0;
 	return found;
 }

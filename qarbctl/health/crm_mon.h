@@ -12,7 +12,7 @@
 /* A condition: this one is `stonith_admin --confirm`, in which no device has a part. */
 #define CRM_MON_BY_HAND "@delegate='a human'"
 
-/* returns: a context for the caller to free; or NULL if crm_mon or cibadmin has failed. */
+/* returns: a context for the caller to free; or nullptr if crm_mon or cibadmin has failed. */
 xmlXPathContext *crm_mon_open(struct health *h);
 /* Set a variable for later expressions. Unlike a literal, it can hold any name. */
 void crm_mon_set(xmlXPathContext *x, const char *variable, const char *text);
@@ -25,9 +25,9 @@ xmlNode *crm_mon_root(const xmlXPathContext *x);
 /* returns: the elements that a path selects, for the caller to free.  out: count. */
 xmlXPathObject *crm_mon_select(xmlXPathContext *x, const char *path, int *count);
 
-/* returns: the XML of crm_mon, or NULL. It is valid until the next call. */
+/* returns: the XML of crm_mon, or nullptr. It is valid until the next call. */
 const xmlNode *health_crm_mon(const struct health *h);
-/* returns: the root element of the last health_cib(), or NULL. */
+/* returns: the root element of the last health_cib(), or nullptr. */
 const xmlNode *health_cib_root(void);
 
 #endif

@@ -59,15 +59,15 @@ static void survey_arbiter(struct health_node *n, uint32_t k)
 		else if (d->phase != DISK_ADOPTING)
 			reach = usable || d->idle ? REACH_OK : REACH_CUT_OFF;
 		n->lost_ms[k] = d->shared ? d->beat_age_ms : UINT64_MAX;
-	} else if (p != NULL) {
+	} else if (p != nullptr) {
 		reach = p->reach;
 		n->lost_ms[k] = p->changed_ms != 0 ? h->s->arb.now_ms - p->changed_ms : UINT64_MAX;
 	}
-	if (p != NULL && (usable || k == 0))
+	if (p != nullptr && (usable || k == 0))
 		n->peer = p;
 	n->reached |= (uint32_t)(reach == REACH_OK) << k;
 	n->lost |= (uint32_t)(reach > REACH_OK) << k;
-	n->elsewhere |= (uint32_t)(p != NULL && p->unshared) << k;
+	n->elsewhere |= (uint32_t)(p != nullptr && p->unshared) << k;
 	n->cut_off |= reach == REACH_CUT_OFF;
 }
 

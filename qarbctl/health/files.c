@@ -23,7 +23,7 @@ static struct health_file read_file(void)
 
 	/* That this user may not read the file is no fault of the file. */
 	if (rc != RC_OK)
-		return (struct health_file){ .error = rc == RC_SYNTAX ? error : NULL };
+		return (struct health_file){ .error = rc == RC_SYNTAX ? error : nullptr };
 	file.has_qarb = config_model_is_supported(&items);
 	problems.count = problems.votes = 0;
 	if (config_parse(&items, &config, &problems) == RC_OK)

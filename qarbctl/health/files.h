@@ -7,10 +7,10 @@
 #include "config/corosync_conf.h"
 
 struct health_file {
-	const struct config_items *items; /* NULL if it cannot be read, or has a syntax error */
-	const struct config *config;	  /* NULL unless qarbd finds no fault in it */
+	const struct config_items *items; /* nullptr if it cannot be read, or has a syntax error */
+	const struct config *config;	  /* nullptr unless qarbd finds no fault in it */
 	bool has_qarb;			  /* its quorum device has a model that qarbd accepts */
-	const char *error;		  /* why qarbd would refuse it, or NULL */
+	const char *error;		  /* why qarbd would refuse it, or nullptr */
 };
 
 /* returns: the file, which is valid until the next health_file_forget(). */

@@ -26,13 +26,13 @@ const struct inquiry *inquiry_known(void)
 
 const char *inquiry_next_line(const char **at, const char *words)
 {
-	while (*at != NULL && (*at = strchr(*at, '\n')) != NULL) {
+	while (*at != nullptr && (*at = strchr(*at, '\n')) != nullptr) {
 		const char *rest = cibvalue_after(++*at, words);
 
-		if (rest != NULL)
+		if (rest != nullptr)
 			return text_make("%.*s", (int)strcspn(rest, "\n"), rest);
 	}
-	return NULL;
+	return nullptr;
 }
 
 /* ---- the question ---- */
@@ -87,7 +87,7 @@ static void forget_answers(void)
 {
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		free(inquiry.answer[i]);
-		inquiry.answer[i] = NULL;
+		inquiry.answer[i] = nullptr;
 	}
 	inquiry.bridges = 0;
 }
@@ -113,10 +113,10 @@ static void take_message(const struct health *h, const char *text)
 		uint32_t id = h->node[i].node_id;
 		const char *head = text_make("answer %s %u\n", question.tag, id);
 
-		if (cibvalue_after(text, "members ") != NULL &&
-		    strstr(text, text_make(" %u ", id)) == NULL)
+		if (cibvalue_after(text, "members ") != nullptr &&
+		    strstr(text, text_make(" %u ", id)) == nullptr)
 			inquiry.bridges &= ~slot_bit(i);
-		if (cibvalue_after(text, head) != NULL && inquiry.answer[i] == NULL)
+		if (cibvalue_after(text, head) != nullptr && inquiry.answer[i] == nullptr)
 			inquiry.answer[i] = strdup(text);
 	}
 }
@@ -124,7 +124,7 @@ static void take_message(const struct health *h, const char *text)
 static bool lacks_an_answer(void)
 {
 	FOR_EACH_SLOT (i, inquiry.bridges)
-		if (inquiry.answer[i] == NULL)
+		if (inquiry.answer[i] == nullptr)
 			return true;
 	return false;
 }

@@ -9,7 +9,7 @@
 struct inquiry {
 	uint64_t asked;		 /* 0 if this is no time for questions */
 	uint64_t bridges;	 /* the nodes that the question can reach */
-	char *answer[NODES_MAX]; /* or NULL */
+	char *answer[NODES_MAX]; /* or nullptr */
 };
 
 /* Send the question, so that the nodes work while the other detectors do. */
@@ -17,8 +17,8 @@ void inquiry_ask(struct health *h);
 /* returns: the answers to the last question that was awaited. */
 const struct inquiry *inquiry_known(void);
 const struct inquiry *inquiry_await(const struct health *h);
-/* Find the next line that begins with these words.  in and out: at, an answer or NULL.
- * returns: the rest of the line, as text_make(); or NULL. */
+/* Find the next line that begins with these words.  in and out: at, an answer or nullptr.
+ * returns: the rest of the line, as text_make(); or nullptr. */
 const char *inquiry_next_line(const char **at, const char *words);
 
 #endif

@@ -13,12 +13,10 @@ static const enum problem_id own_problems[] = {
 	PROBLEM_LINKS_UNCHECKED, PROBLEM_QUORUM_TOO_HIGH,
 };
 
-int own_problems_main(int argc, char **argv)
+int own_problems_main(int, char **)
 {
 	const struct health *h;
 
-	(void)argc;
-	(void)argv;
 	h = health_examine_node(ctl_answer(&(struct ipc_request){ .type = IPC_STATUS }));
 	for (uint32_t i = 0; i < h->problem_count; i++)
 		for (size_t k = 0; k < ARRAY_SIZE(own_problems); k++)
@@ -26,7 +24,7 @@ int own_problems_main(int argc, char **argv)
 				(void)printf("problem %s %s\n", problem_types[own_problems[k]].code,
 					     h->problems[i]->text);
 	/* As a problem, this advice would put the cluster at risk on a node of release 1.0.0. */
-	if (h->this_node != NULL && h->this_node->pauses != NULL)
+	if (h->this_node != nullptr && h->this_node->pauses != nullptr)
 		(void)printf("paused %s\n", h->this_node->pauses);
 	return COMMAND_DONE;
 }

@@ -50,7 +50,7 @@ void health_raise_unchecked(struct health *h, const char *why)
 
 /* The XML that one of Pacemaker's programs has printed. It is kept for the next calls in a ring. */
 struct kept_answer {
-	char *text; /* this and root are NULL if the program has failed */
+	char *text; /* this and root are nullptr if the program has failed */
 	xmlNode *root;
 	bool hangs; /* the program has used up its time */
 	uint64_t keep_until_ms;
@@ -69,8 +69,8 @@ static void renew(const struct health *h, struct kept_answer *a, char *(*ask)(ui
 	cibxml_free(a->root);
 	a->ring = h->s->arb.view.ring;
 	a->text = ask(health_wait_ms(h));
-	a->root = a->text != NULL ? cibxml_parse(a->text) : NULL;
-	a->hangs = a->text == NULL && clock_now_ms() >= now_ms + health_wait_ms(h);
+	a->root = a->text != nullptr ? cibxml_parse(a->text) : nullptr;
+	a->hangs = a->text == nullptr && clock_now_ms() >= now_ms + health_wait_ms(h);
 	a->keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
 }
 
@@ -87,7 +87,7 @@ const xmlNode *health_cib_root(void)
 
 uint64_t health_cib_digest(void)
 {
-	return cib.text != NULL ? cibsimulate_digest_cib(cib.text, cib.root) : 0;
+	return cib.text != nullptr ? cibsimulate_digest_cib(cib.text, cib.root) : 0;
 }
 
 bool health_cib_hangs(void)

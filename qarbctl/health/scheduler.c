@@ -8,7 +8,7 @@ enum { SCHEDULER_RETRY_MS = 60000 }; /* after a simulation has failed */
 
 uint64_t scheduler_keep_until_ms(const struct cibloss_cluster *l)
 {
-	return l->failure == NULL ? UINT64_MAX : clock_now_ms() + SCHEDULER_RETRY_MS;
+	return l->failure == nullptr ? UINT64_MAX : clock_now_ms() + SCHEDULER_RETRY_MS;
 }
 
 const char *scheduler_obstacle_text(const struct cibobstacle *o)
@@ -42,5 +42,5 @@ const char *scheduler_obstacle_text(const struct cibobstacle *o)
 	case OBSTACLE_UNKNOWN:
 		break;
 	}
-	return NULL;
+	return nullptr;
 }

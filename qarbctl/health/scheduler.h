@@ -9,7 +9,7 @@ enum { SCHEDULER_LIMIT_MS = 15000 }; /* for all simulations of one detector */
 
 /* returns: how long the answers about an unchanged CIB are valid. `monitor` asks each second. */
 uint64_t scheduler_keep_until_ms(const struct cibloss_cluster *l);
-/* returns: the obstacle as the cause of a problem, as text_make(); NULL if it is unknown. */
+/* returns: the obstacle as the cause of a problem, as text_make(); nullptr if it is unknown. */
 const char *scheduler_obstacle_text(const struct cibobstacle *o);
 
 #endif

@@ -24,18 +24,19 @@ static const char *services_state(const xmlNode *resource)
 		return "promoted";
 	if (cibvalue_is(role, "Slave"))
 		return "unpromoted";
-	word = text_make("%s", role != NULL ? role : "started");
+	word = text_make("%s", role != nullptr ? role : "started");
 	word[0] = (char)tolower((unsigned char)word[0]);
 	return word;
 }
 
-/* returns: the member with this ID, or NULL. What Pacemaker shows on a lost node is in the past. */
+/* returns: the member with this ID, or nullptr. What Pacemaker shows on a lost node is in the
+ * past. */
 static const struct health_node *services_member(const struct health *h, const char *id)
 {
 	FOR_EACH_SLOT (i, h->members)
 		if (cibvalue_is(id, text_make("%u", h->node[i].node_id)))
 			return &h->node[i];
-	return NULL;
+	return nullptr;
 }
 
 void services_list(struct health *h, xmlXPathContext *x)
@@ -46,7 +47,7 @@ void services_list(struct health *h, xmlXPathContext *x)
 
 	free(list);
 	list = calloc((size_t)count + 1, sizeof(*list));
-	if (list == NULL)
+	if (list == nullptr)
 		abort();
 	h->running = list;
 	h->running_count = 0;
@@ -55,7 +56,7 @@ void services_list(struct health *h, xmlXPathContext *x)
 		const struct health_node *n = services_member(h, cibxml_id(place));
 		const char *name = cibxml_id(place->parent);
 
-		if (n != NULL && name != NULL)
+		if (n != nullptr && name != nullptr)
 			list[h->running_count++] = (struct health_service){
 				.name = text_make("%s", name),
 				.state = services_state(place->parent),

@@ -19,8 +19,8 @@ static void print_cell(enum colour colour, size_t width, const char *text)
 
 	(void)printf("%*s", text[0] != '\n' ? padding : 0, "");
 	padding = width != 0 ? (int)(width - strlen(text)) + 2 : 0;
-	if (colour != PLAIN && isatty(STDOUT_FILENO) && (off == NULL || off[0] == 0) &&
-	    terminal != NULL && strcmp(terminal, "dumb") != 0)
+	if (colour != PLAIN && isatty(STDOUT_FILENO) && (off == nullptr || off[0] == 0) &&
+	    terminal != nullptr && strcmp(terminal, "dumb") != 0)
 		text = text_make("\033[1;%dm%s\033[m", colour, text);
 	(void)fputs(text, stdout);
 }
@@ -58,7 +58,7 @@ static void print_row(const struct health *h, uint32_t i, size_t width, size_t r
 			text = "NO STORAGE";
 		print_cell(lost || no_storage ? RED : PLAIN, arbiter_width(h, k), text);
 	}
-	if (h->running != NULL)
+	if (h->running != nullptr)
 		print_cell(PLAIN, runs_width, services_text(h, n));
 	print_cell(PLAIN, 0, text_make("%s\n", n->note));
 }
@@ -74,7 +74,7 @@ void health_print_table(const struct health *h, uint32_t rows)
 	(void)printf("%-*s  MEMBER  VOTE  ", (int)width, "NODE");
 	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++)
 		print_cell(PLAIN, arbiter_width(h, k), h->s->disk[k].name);
-	if (h->running != NULL)
+	if (h->running != nullptr)
 		print_cell(PLAIN, runs_width, "RUNS");
 	print_cell(PLAIN, 0, "\n");
 	for (uint32_t i = 0; i < min_u32(h->s->node_count, rows); i++)
@@ -87,8 +87,8 @@ static const char *split_text(const struct health *h)
 {
 	const struct health_node *winner = health_winner(h);
 
-	return winner != NULL ? text_make("a network split (%s wins)", winner->name)
-			      : "a network split";
+	return winner != nullptr ? text_make("a network split (%s wins)", winner->name)
+				 : "a network split";
 }
 
 static void print_failures(const struct health *h, const char *head, uint64_t nodes,
@@ -99,7 +99,7 @@ static void print_failures(const struct health *h, const char *head, uint64_t no
 	if (arbiters != 0)
 		(void)printf("%-18sthe loss of arbiter %s\n", nodes != 0 ? "" : head,
 			     health_names(h, arbiters, true, "or"));
-	if (split != NULL)
+	if (split != nullptr)
 		(void)printf("%-18s%s\n", nodes != 0 || arbiters != 0 ? "" : head, split);
 }
 
@@ -131,7 +131,7 @@ void health_print_problems(const struct health *h)
 		(void)printf("also:    %s\n", h->problems[i]->text);
 	if (count > first + PROBLEMS_SHOWN)
 		(void)printf("         and %u more\n", count - first - PROBLEMS_SHOWN);
-	if (health_last_resort(h) != NULL)
+	if (health_last_resort(h) != nullptr)
 		(void)printf("last resort, only if the missing nodes are certainly off (they may "
 			     "have newer data):\n         %s\n",
 			     health_last_resort(h));
@@ -184,11 +184,11 @@ void health_print(const struct health *h, uint32_t rows)
 		print_failures(
 			h, "survives one of:", h->members & ~h->fatal_nodes & ~h->unchecked_nodes,
 			h->reached & ~h->lost & ~h->fatal_arbiters,
-			h->survives_split ? split_text(h) : NULL);
+			h->survives_split ? split_text(h) : nullptr);
 		print_failures(h, "does not survive:", h->fatal_nodes,
-			       h->reached & h->fatal_arbiters, fatal_split ? split : NULL);
+			       h->reached & h->fatal_arbiters, fatal_split ? split : nullptr);
 		print_failures(h, "not checked:", h->unchecked_nodes & ~h->fatal_nodes, 0,
-			       h->unchecked_split ? split : NULL);
+			       h->unchecked_split ? split : nullptr);
 		if (h->s->arb.sbd_covers)
 			(void)printf(
 				"%-18sboth nodes, so neither waits for the vote of the qnetd\n",

@@ -139,7 +139,7 @@ static enum split_result judge_split(const struct health *h)
 	if ((h->needed_nodes | h->unchecked_nodes) == 0)
 		return SURVIVED;
 	winner = health_predict_winner(h);
-	if (winner == NULL)
+	if (winner == nullptr)
 		return NOT_CHECKED;
 	loser = h->members & ~slot_bit((uint8_t)(winner - h->node));
 	if ((h->fatal_nodes & loser) != 0)

@@ -4,7 +4,6 @@
 #ifndef QARBCTL_HEALTH_VERDICT_H
 #define QARBCTL_HEALTH_VERDICT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct health;

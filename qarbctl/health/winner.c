@@ -28,7 +28,7 @@ void health_take_state(const struct health *h, const struct nodelist *list,
 bool health_predict(const struct health *h, struct predict_split *s, struct predict_result *r)
 {
 	struct nodelist list = health_nodelist(h);
-	uint32_t weight[NODES_MAX] = { 0 };
+	uint32_t weight[NODES_MAX] = {};
 
 	health_take_state(h, &list, weight, s);
 	if (!predict_begin(&h->s->arb.policy, &list, weight))
@@ -57,20 +57,20 @@ const struct health_node *health_predict_winner(const struct health *h)
 	struct predict_result r;
 
 	if (!h->s->arb.quorate || h->voids != VOIDS_NOTHING)
-		return NULL;
+		return nullptr;
 	if (__builtin_popcountll(h->members) != 2)
-		return NULL;
+		return nullptr;
 	FOR_EACH_SLOT (i, h->members & ~h->voters)
 		if (may_be_only_slow(h, &h->node[i]))
-			return NULL;
+			return nullptr;
 	n[0] = &h->node[slot_first(h->members)];
 	n[1] = &h->node[slot_next(h->members, slot_first(h->members))];
 	for (size_t i = 0; i < ARRAY_SIZE(n); i++)
 		(void)members_add(&s.part[i], n[i]->node_id);
-	return health_predict(h, &s, &r) && r.winner < ARRAY_SIZE(n) ? n[r.winner] : NULL;
+	return health_predict(h, &s, &r) && r.winner < ARRAY_SIZE(n) ? n[r.winner] : nullptr;
 }
 
 const struct health_node *health_winner(const struct health *h)
 {
-	return h->survives_split ? health_predict_winner(h) : NULL;
+	return h->survives_split ? health_predict_winner(h) : nullptr;
 }

@@ -18,9 +18,8 @@ static const char poison_help[] =
 
 static int evict_order(int argc, char **argv, enum ipc_type type, const char *help)
 {
-	const struct command_line line = {
-		argv[0], help, NULL, 1, 1, "the name or id of one node"
-	};
+	const struct command_line line = { argv[0], help, nullptr,
+					   1,	    1,	  "the name or id of one node" };
 	struct ipc_request q = { .type = type };
 	const struct ipc_status *s;
 

@@ -128,7 +128,7 @@ static int run_locally(const char *path, enum command_form form)
 int heuristics_main(int argc, char **argv)
 {
 	enum command_form form = FORM_TEXT;
-	const char *config = NULL;
+	const char *config = nullptr;
 	bool run = false;
 	const struct command_option options[] = {
 		{ "run", 'r', .flag = &run },
@@ -136,12 +136,12 @@ int heuristics_main(int argc, char **argv)
 		{ "output-as", 'o', .form = &form, .allowed = "text, xml or json" },
 		{ 0 },
 	};
-	const struct command_line line = { "heuristics", heuristics_help, options, 0, 0, NULL };
+	const struct command_line line = { "heuristics", heuristics_help, options, 0, 0, nullptr };
 
 	ctl_parse(&line, &argc, &argv);
 	if (run)
 		return run_locally(config, form);
-	if (config != NULL)
+	if (config != nullptr)
 		return command_refuse(COMMAND_USAGE, "--config requires --run");
 	print_checks(&ctl_answer(&(struct ipc_request){ .type = IPC_HEURISTICS })->checks, form);
 	return COMMAND_DONE;

@@ -46,7 +46,7 @@ static bool resize_has_address(const struct conf *f, uint32_t node_id, const cha
 	for (uint32_t link = 0; link < LINKS_MAX; link++) {
 		const char *own = config_find(&f->items, resize_link_key(f, node_id, link));
 
-		if (own != NULL && strcmp(own, address) == 0)
+		if (own != nullptr && strcmp(own, address) == 0)
 			return true;
 	}
 	return false;
@@ -174,7 +174,7 @@ static int resize_change(const struct change_options *o, bool add, const struct 
 
 int node_main(int argc, char **argv)
 {
-	struct change_options o = { 0 };
+	struct change_options o = {};
 	uint64_t votes = 0;
 	const struct command_option options[] = {
 		{ "votes", 0, .number = &votes, .least = 1, .most = CONFIG_VOTES_MAX },

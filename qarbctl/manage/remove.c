@@ -13,31 +13,32 @@ static const char remove_help[] =
 	"\n"
 	"      --no-device       do not return to corosync-qdevice\n" CHANGE_HELP;
 
-/* An earlier run may have been on a node with another history.  returns: its new file, or NULL. */
+/* An earlier run may have been on a node with another history.  returns: its new file, or
+ * nullptr. */
 static const char *remove_unfinished_goal(bool no_device)
 {
 	static struct node_file goal;
 	const char *text = unfinished_goal();
 
-	if (text == NULL)
-		return NULL;
+	if (text == nullptr)
+		return nullptr;
 	node_parse_as(&goal, text, unfinished_goal_is_taken_over());
 	if (goal.device == NODE_QARB || (no_device && goal.device != NODE_NO_DEVICE))
-		return NULL;
+		return nullptr;
 	return text;
 }
 
 int remove_main(int argc, char **argv)
 {
 	static struct conf f;
-	struct change_options o = { 0 };
+	struct change_options o = {};
 	bool no_device = false;
 	const struct command_option options[] = {
 		{ "no-device", 0, .flag = &no_device },
 		CHANGE_OPTIONS(o),
 		{ 0 },
 	};
-	const struct command_line line = { "remove", remove_help, options, 0, 0, NULL };
+	const struct command_line line = { "remove", remove_help, options, 0, 0, nullptr };
 	int code = COMMAND_GO_ON;
 	const char *goal;
 
@@ -48,13 +49,13 @@ int remove_main(int argc, char **argv)
 	if (code != COMMAND_GO_ON)
 		return code;
 	goal = remove_unfinished_goal(no_device);
-	if (goal != NULL) {
+	if (goal != nullptr) {
 		conf_begin(&f, goal);
 		f.taken_over = false;
 	} else if (conf_has_qarb(&f)) {
 		struct past_changes_change setup = past_changes_find(HISTORY_SETUP);
 
-		o.lacks_history = setup.before == NULL && !no_device;
+		o.lacks_history = setup.before == nullptr && !no_device;
 		revert_setup(&f, setup, no_device);
 	}
 	return change_apply(&o, &f);

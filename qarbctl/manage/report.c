@@ -64,7 +64,7 @@ static void report_hide(struct report *r, const char *text, size_t size)
 		size_t length = strnlen(secret, SECRET_SURE);
 		const char *at = text;
 
-		while ((at = memmem(at, (size_t)(end - at), secret, length)) != NULL)
+		while ((at = memmem(at, (size_t)(end - at), secret, length)) != nullptr)
 			for (const char *p = secret; at < end && *p != 0 && *p == *at; p++)
 				r->output[at++ - text] = '*';
 	}
@@ -108,7 +108,7 @@ static void report_file(void *report, const char *path)
 
 /* Add the output and errors of a command. The command runs in a child process, so that its exit or
  * a hang does not end the report.
- * in: run, NULL for an external program; words, ended by NULL. */
+ * in: run, nullptr for an external program; words, ended by nullptr. */
 static void report_run(struct report *r, const char *name, int (*run)(int argc, char **argv),
 		       const char *const *words)
 {
@@ -136,8 +136,8 @@ static void report_learn(struct report *r, const char *text, size_t length)
 static bool report_is_plain(const char *text, size_t length, const char *more)
 {
 	for (size_t i = 0; i < length; i++)
-		if (!isalnum((unsigned char)text[i]) && strchr("/._-+:,%[]{", text[i]) == NULL &&
-		    strchr(more, text[i]) == NULL)
+		if (!isalnum((unsigned char)text[i]) && strchr("/._-+:,%[]{", text[i]) == nullptr &&
+		    strchr(more, text[i]) == nullptr)
 			return false;
 	return length == 0 || text[0] != '-';
 }
@@ -148,14 +148,14 @@ static size_t report_shown(const char *key, const char *value)
 {
 	static const char *const secret[] = { "key", "pass", "secret", "cred" };
 	const char *dot = strrchr(key, '.');
-	const char *name = dot != NULL ? dot + 1 : key;
+	const char *name = dot != nullptr ? dot + 1 : key;
 	size_t word = strcspn(value, " \t");
 
 	/* A file name is not a secret, and totem's token is a timeout. */
 	for (size_t i = 0; i < ARRAY_SIZE(secret); i++)
-		if (strcasestr(name, secret[i]) != NULL && strcmp(name, "keyfile") != 0)
+		if (strcasestr(name, secret[i]) != nullptr && strcmp(name, "keyfile") != 0)
 			return 0;
-	if (strcasestr(name, "token") != NULL && strspn(value, "0123456789") != word)
+	if (strcasestr(name, "token") != nullptr && strspn(value, "0123456789") != word)
 		return 0;
 	if (config_key_is_public(name) && report_is_plain(value, strlen(value), " \t"))
 		return strlen(value);
@@ -184,7 +184,7 @@ static void report_learn_value(struct report *r, const char *key, const char *va
 	for (const char *p = hidden; *p != 0; p += strspn(p, " \t")) {
 		size_t word = strcspn(p, " \t");
 
-		if (memchr(p, '=', word) != NULL)
+		if (memchr(p, '=', word) != nullptr)
 			report_learn(r, p, word);
 		p += word;
 	}
@@ -205,7 +205,7 @@ static void report_config_line(struct report *r, FILE *out, const char *line)
 		return;
 	}
 	(void)snprintf(key, sizeof(key), "%.*s", (int)length, start);
-	if (*mark == 0 || strchr(":{}", *mark) == NULL || !report_is_plain(start, length, "")) {
+	if (*mark == 0 || strchr(":{}", *mark) == nullptr || !report_is_plain(start, length, "")) {
 		/* The start of the value is unknown here. An error message would quote the line as
 		 * a key. */
 		value = end = start;
@@ -225,22 +225,22 @@ static void report_config(struct report *r)
 {
 	FILE *in = fopen(r->config, "re");
 	FILE *out = fmemopen(r->input, sizeof(r->input), "w");
-	char *line = NULL;
+	char *line = nullptr;
 	size_t size = 0;
 
 	r->learned = open_memstream(&r->secrets, &r->secrets_size);
-	if (r->learned == NULL || out == NULL)
+	if (r->learned == nullptr || out == nullptr)
 		abort();
-	if (in == NULL)
+	if (in == nullptr)
 		(void)fprintf(out, "%s: %s\n", r->config, strerror(errno));
-	while (in != NULL && getline(&line, &size, in) >= 0) {
+	while (in != nullptr && getline(&line, &size, in) >= 0) {
 		for (size_t n = strlen(line); n > 0 && isspace((unsigned char)line[n - 1]); n--)
 			line[n - 1] = 0;
 		report_config_line(r, out, line);
 	}
 	free(line);
 	size = (size_t)ftell(out);
-	if (in != NULL)
+	if (in != nullptr)
 		(void)fclose(in);
 	(void)fclose(out);
 	/* Without the list of secrets, nothing could be hidden. */
@@ -249,13 +249,11 @@ static void report_config(struct report *r)
 	report_add(r, "corosync.conf", r->input, size);
 }
 
-static int print_pacemaker_version(int argc, char **argv)
+static int print_pacemaker_version(int, char **)
 {
 	struct cibprograms_result r = cibprograms_run(
 		&(struct cibprograms_call){ PROGRAM_PACEMAKERD, .args = { "--version" } });
 
-	(void)argc;
-	(void)argv;
 	if (r.code == CHILD_NOT_RUN)
 		(void)printf("pacemakerd: %s\n", r.errors);
 	else
@@ -274,18 +272,20 @@ static void report_collect(struct report *r, bool given)
 	} table[] = {
 		{ "check.txt", check_main, { "check", "--config", r->config } },
 		/* timing asks the daemon, unless a file is given. */
-		{ "timing.txt", timing_main, { "timing", given ? "--config" : NULL, r->config } },
+		{ "timing.txt",
+		  timing_main,
+		  { "timing", given ? "--config" : nullptr, r->config } },
 		{ "status.txt", status_main, { "status" } },
 		{ "status.json", status_main, { "status", "--output-as=json" } },
 		{ "why.txt", why_main, { "why" } },
 		{ "why.json", why_main, { "why", "--output-as=json" } },
-		{ "corosync-version.txt", NULL, { "corosync", "-v" } },
+		{ "corosync-version.txt", nullptr, { "corosync", "-v" } },
 		{ "pacemaker-version.txt", print_pacemaker_version, { "version" } },
 		/* This makes the flight recorder write its files. */
 		{ "trace.txt", trace_main, { "trace" } },
 	};
 	const char *version;
-	struct utsname u = { 0 };
+	struct utsname u = {};
 
 	/* This must come first: it collects the secrets to hide in the other outputs. */
 	report_config(r);
@@ -303,31 +303,31 @@ int report_main(int argc, char **argv)
 {
 	static const char end[2 * TAR_BLOCK];
 	static struct report r;
-	const char *config = NULL;
+	const char *config = nullptr;
 	const struct command_option options[] = { { "config", 'c', .text = &config }, { 0 } };
-	const struct command_line line = { "report", report_help, options, 0, 1, NULL };
+	const struct command_line line = { "report", report_help, options, 0, 1, nullptr };
 	const char *path;
 	char when[32] = "";
 	struct tm tm;
 	int fd, exit_code;
 
 	ctl_parse(&line, &argc, &argv);
-	r.now = time(NULL);
-	r.config = config != NULL ? config : CTL_CONFIG;
-	if (gethostname(r.node, sizeof(r.node) - 1) != 0 || strchr(r.node, '/') != NULL)
+	r.now = time(nullptr);
+	r.config = config != nullptr ? config : CTL_CONFIG;
+	if (gethostname(r.node, sizeof(r.node) - 1) != 0 || strchr(r.node, '/') != nullptr)
 		(void)snprintf(r.node, sizeof(r.node), "node");
-	if (localtime_r(&r.now, &tm) != NULL)
+	if (localtime_r(&r.now, &tm) != nullptr)
 		(void)strftime(when, sizeof(when), "%Y%m%d-%H%M%S", &tm);
 	path = argc != 0 ? argv[0] : text_make("qarb-report-%s-%s.tar", r.node, when);
 
 	fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-	r.archive = fd >= 0 ? fdopen(fd, "w") : NULL;
-	if (r.archive == NULL && errno == EEXIST)
+	r.archive = fd >= 0 ? fdopen(fd, "w") : nullptr;
+	if (r.archive == nullptr && errno == EEXIST)
 		return command_refuse(COMMAND_UNSAFE, "%s: already exists and is not overwritten",
 				      path);
-	if (r.archive == NULL)
+	if (r.archive == nullptr)
 		return command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(errno));
-	report_collect(&r, config != NULL);
+	report_collect(&r, config != nullptr);
 	free(r.secrets);
 	(void)fwrite(end, 1, sizeof(end), r.archive);
 	if (fflush(r.archive) != 0 || ferror(r.archive) != 0 || fsync(fd) != 0 ||

@@ -39,7 +39,7 @@ static void set_require_syntax(const char *word)
 	if (!set_begins_with_key(word))
 		COMMAND_FAIL(COMMAND_USAGE,
 			     "'%s': must be KEY=VALUE or KEY=, with a key of qarb.conf(5)", word);
-	if (strpbrk(word, " \t") != NULL && access(NODE_PVE_CONFIG, F_OK) == 0)
+	if (strpbrk(word, " \t") != nullptr && access(NODE_PVE_CONFIG, F_OK) == 0)
 		COMMAND_FAIL(COMMAND_USAGE,
 			     "'%s': Proxmox VE cannot read a value with blanks: use commas in a "
 			     "list, and a script for a command",
@@ -95,10 +95,10 @@ int set_main(int argc, char **argv)
 {
 	static struct config config;
 	static struct conf f;
-	struct change_options o = { 0 };
+	struct change_options o = {};
 	bool had_slots;
 	const struct command_option options[] = { CHANGE_OPTIONS(o), { 0 } };
-	const struct command_line line = { "set", set_help, options, 0, SET_WORDS_MAX, NULL };
+	const struct command_line line = { "set", set_help, options, 0, SET_WORDS_MAX, nullptr };
 
 	ctl_parse(&line, &argc, &argv);
 	/* A script whose list of keys is empty by mistake must still fail. */

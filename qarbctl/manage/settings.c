@@ -41,19 +41,19 @@ static const char *settings_default(enum config_key_id id, const struct config *
 		return config_key_word(id, c->policy.workload_auto ? WORKLOAD_AUTO : k->fallback);
 	if (!k->in_policy)
 		return "";
-	if (k->words != NULL)
+	if (k->words != nullptr)
 		return config_key_word(id, config_key_get(k, c));
 	return text_make("%u", config_key_get(k, c));
 }
 
-/* in: daemon, with the policy in force, or NULL. A time cannot be derived from the keys in
+/* in: daemon, with the policy in force, or nullptr. A time cannot be derived from the keys in
  * corosync, because qarbd raises two of them there. */
 static void settings_print_default(enum config_key_id id, const struct config *c,
 				   const struct config *daemon)
 {
 	const struct config *source = config_keys[id].type == KEY_NUMBER ? daemon : c;
 
-	if (source != NULL)
+	if (source != nullptr)
 		(void)printf("%s=%s\n", config_keys[id].name + strlen(QARB),
 			     settings_default(id, source));
 }
@@ -76,7 +76,7 @@ static void settings_print_keys(const struct config_items *items, const struct c
 
 		if (settings_defaults[i].needs_slots && !policy_has_slots(&c->policy))
 			continue;
-		if (config_find(items, config_keys[id].name) == NULL)
+		if (config_find(items, config_keys[id].name) == nullptr)
 			settings_print_default(id, c, daemon);
 	}
 }
@@ -90,7 +90,7 @@ int settings_print(void)
 	bool runs;
 
 	if (!conf_view_ask(&items))
-		(void)ctl_read(NULL, &items);
+		(void)ctl_read(nullptr, &items);
 	runs = ctl_try(&(struct ipc_request){ .type = IPC_STATUS }, &r).exit_code == COMMAND_DONE;
 	if (!config_has_device(&items))
 		return command_refuse(COMMAND_FAILED,
@@ -102,7 +102,7 @@ int settings_print(void)
 		command_warn(
 			"qarbd has refused these settings, and keeps its old ones: see its log");
 	daemon.policy = r.status.arb.policy;
-	settings_print_keys(&items, &c, runs ? &daemon : NULL);
+	settings_print_keys(&items, &c, runs ? &daemon : nullptr);
 	if (runs && daemon.policy.evict)
 		(void)printf("# So evictions are on, %s.\n", status_eviction_times(&r));
 	return COMMAND_DONE;

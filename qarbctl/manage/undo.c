@@ -33,7 +33,7 @@ static bool undo_carry_edits(struct past_changes_change *saved, const char *pres
 }
 
 /* After an edit of corosync.conf, other commands ignore an unfinished change. But its device may
- * still be stopped.  out: f, its old file.  returns: its new file, or NULL if there is none. */
+ * still be stopped.  out: f, its old file.  returns: its new file, or nullptr if there is none. */
 static const char *undo_find_goal(struct change_options *o, struct conf *f)
 {
 	struct past_changes_change saved;
@@ -44,7 +44,7 @@ static const char *undo_find_goal(struct change_options *o, struct conf *f)
 	old = node_load_conf(NODE_SAVED_OLD);
 	new = node_load_conf(NODE_SAVED_NEW);
 	saved = (struct past_changes_change){ .before = old, .after = new };
-	if (old != NULL && new != NULL) {
+	if (old != nullptr && new != nullptr) {
 		if (!undo_carry_edits(&saved, f->text))
 			COMMAND_FAIL(COMMAND_UNSAFE,
 				     "a change is unfinished, and later edits conflict with it: "
@@ -64,14 +64,14 @@ static int undo_steps(struct change_options *o, struct conf *f, const char *goal
 {
 	static struct job job;
 
-	if (goal != NULL) {
+	if (goal != nullptr) {
 		node_parse(&job.before, f->origin);
 		node_parse(&job.after, goal);
 	}
 	/* Such a change has no way back: see job_lowers_quorum(). The opposite change is safe from
 	 * any state between the two files, because it goes to the lower quorum if a node is lost.
 	 */
-	if (goal != NULL && job_lowers_quorum(&job)) {
+	if (goal != nullptr && job_lowers_quorum(&job)) {
 		f->origin = goal;
 		f->origin_taken_over = unfinished_goal_is_taken_over();
 		o->reverts = true;
@@ -91,7 +91,7 @@ static int undo_finished(struct change_options *o, struct conf *f)
 	static struct node_file before, after, present;
 	struct past_changes_change last = past_changes_find(HISTORY_LAST);
 
-	if (last.before == NULL) {
+	if (last.before == nullptr) {
 		(void)puts("Nothing to do: this node knows of no change that can be taken back.");
 		return COMMAND_DONE;
 	}
@@ -117,15 +117,15 @@ static int undo_finished(struct change_options *o, struct conf *f)
 int undo_main(int argc, char **argv)
 {
 	static struct conf f;
-	struct change_options o = { 0 };
+	struct change_options o = {};
 	const struct command_option options[] = { CHANGE_OPTIONS(o), { 0 } };
-	const struct command_line line = { "undo", undo_help, options, 0, 0, NULL };
+	const struct command_line line = { "undo", undo_help, options, 0, 0, nullptr };
 	const char *goal;
 
 	ctl_parse(&line, &argc, &argv);
 	change_begin(&f);
 	goal = undo_find_goal(&o, &f);
-	if (goal == NULL)
+	if (goal == nullptr)
 		return undo_finished(&o, &f);
 	if (access(NODE_SAVED_REVERTS, F_OK) != 0)
 		return undo_steps(&o, &f, goal);

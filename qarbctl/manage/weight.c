@@ -26,12 +26,12 @@ static void weight_print_json(const struct ipc_weights *w)
 {
 	struct emit j;
 
-	emit_begin(&j, FORM_JSON, stdout, NULL);
-	emit_object(&j, NULL);
+	emit_begin(&j, FORM_JSON, stdout, nullptr);
+	emit_object(&j, nullptr);
 	emit_number(&j, "sum", w->sum);
 	emit_list(&j, "weights");
 	for (uint32_t i = 0; i < w->count; i++) {
-		emit_object(&j, NULL);
+		emit_object(&j, nullptr);
 		emit_text(&j, "instance", w->weight[i].name);
 		emit_number(&j, "weight", w->weight[i].value);
 		emit_optional(&j, "left_ms", w->weight[i].left_ms,
@@ -90,9 +90,8 @@ static int weight_set(int argc, char **argv)
 
 static int weight_clear(int argc, char **argv)
 {
-	const struct command_line line = {
-		"weight clear", weight_help, NULL, 1, 1, "one instance"
-	};
+	const struct command_line line = { "weight clear", weight_help, nullptr, 1, 1,
+					   "one instance" };
 	struct ipc_request q = { .type = IPC_WEIGHT_CLEAR };
 
 	ctl_parse(&line, &argc, &argv);
@@ -117,7 +116,7 @@ int weight_main(int argc, char **argv)
 		{ "set", weight_set },
 		{ "clear", weight_clear },
 		{ "list", weight_list },
-		{ NULL, NULL },
+		{ nullptr, nullptr },
 	};
 
 	return command_choose(choices, "weight", weight_help, argc, argv);

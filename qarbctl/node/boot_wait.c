@@ -60,12 +60,12 @@ static bool cib_has_roles(xmlHashTable *ids, const xmlNode *configuration)
 {
 	const xmlNode *resources = cibxml_child(configuration, "resources");
 
-	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
+	for (const xmlNode *n = resources; n != nullptr; n = cibxml_walk(resources, n)) {
 		if (cibxml_is(n, "master") ||
 		    cibvalue_number(cibxml_attribute(n, "promoted-max"), 0) > 0)
 			return true;
 		if (cibxml_is(n, "clone") &&
-		    cibvalue_truth(cibxml_meta(ids, configuration, n, "promotable", NULL)) == 1)
+		    cibvalue_truth(cibxml_meta(ids, configuration, n, "promotable", nullptr)) == 1)
 			return true;
 	}
 	return false;
@@ -79,7 +79,7 @@ static bool cib_needs_the_wait(void)
 	const char *policy = cibproperty_get(ids, configuration, "no-quorum-policy").value;
 	bool needed = cib_has_roles(ids, configuration) && !cibvalue_is(policy, "ignore");
 
-	xmlHashFree(ids, NULL);
+	xmlHashFree(ids, nullptr);
 	cibxml_free(cib);
 	return needed;
 }
@@ -91,19 +91,19 @@ static bool boot_wait_applies(void)
 	       access(BOOT_WAIT_SERVICES_LEFT, F_OK) != 0;
 }
 
-/* returns: what follows the prefix in the name of a process group of any member, or NULL. */
+/* returns: what follows the prefix in the name of a process group of any member, or nullptr. */
 static const char *group_find(const char *prefix)
 {
-	const char *line = LOCAL_ASK("corosync-cpgtool") ? strstr(local_output, prefix) : NULL;
+	const char *line = LOCAL_ASK("corosync-cpgtool") ? strstr(local_output, prefix) : nullptr;
 
-	if (line == NULL || line == local_output || line[-1] != '\n')
-		return NULL;
+	if (line == nullptr || line == local_output || line[-1] != '\n')
+		return nullptr;
 	return line + strlen(prefix);
 }
 
 static struct cpg_name group_named(const char *name)
 {
-	struct cpg_name group = { 0 };
+	struct cpg_name group = {};
 
 	group.length = (uint32_t)snprintf(group.value, sizeof(group.value), "%s", name);
 	return group;
@@ -141,7 +141,7 @@ static bool members_are_ready(struct boot_wait *w, const struct ipc_status *s)
 	const struct members *members = &s->arb.view.members;
 	struct cpg_name group = group_named(BOOT_WAIT_READY_GROUP);
 	struct cpg_address list[CPG_MEMBERS_MAX];
-	struct members ready = { 0 };
+	struct members ready = {};
 	int count = CPG_MEMBERS_MAX;
 
 	if (cpg_membership_get(w->ready, &group, list, &count) != CS_OK) {
@@ -168,7 +168,7 @@ static uint32_t find_primary(const struct boot_wait *w, const struct ipc_status 
 	if (w->primary_id != 0 || !s->arb.quorate)
 		return w->primary_id;
 	awaited_by_others = group_find(BOOT_WAIT_GROUP);
-	return awaited_by_others != NULL ? (uint32_t)strtoul(awaited_by_others, NULL, 10) : 0;
+	return awaited_by_others != nullptr ? (uint32_t)strtoul(awaited_by_others, nullptr, 10) : 0;
 }
 
 static void note_primary(struct boot_wait *w, const struct ipc_status *s)
@@ -179,7 +179,7 @@ static void note_primary(struct boot_wait *w, const struct ipc_status *s)
 		return;
 	if (primary_id != w->primary_id)
 		(void)local_write(BOOT_WAIT_PRIMARY, text_make("%u\n", primary_id), 0644);
-	if (primary_id != w->primary_id || w->primary_name == NULL)
+	if (primary_id != w->primary_id || w->primary_name == nullptr)
 		w->primary_name = text_make("%s", status_node_called(s, primary_id));
 	w->primary_id = primary_id;
 	share_primary(w);
@@ -193,7 +193,7 @@ static bool may_await_nodes(const struct boot_wait *w, const struct ipc_status *
 	if (s->arb.alone || clock_now_ms() - w->begin_ms >= BOOT_WAIT_PRIMARY_MS)
 		return false;
 	/* A Pacemaker that runs decides anyway, and delays services until this node has joined. */
-	return group_find("crmd") == NULL;
+	return group_find("crmd") == nullptr;
 }
 
 static bool primary_may_be_missing(const struct boot_wait *w, const struct ipc_status *s)
@@ -213,7 +213,7 @@ static enum awaited boot_wait_look(struct boot_wait *w)
 {
 	const struct ipc_status *s = local_ask_qarbd();
 
-	if (s == NULL)
+	if (s == nullptr)
 		return clock_now_ms() < w->answered_ms + BOOT_WAIT_SILENCE_MS ? AWAITS_QUORUM
 									      : AWAITS_NOTHING;
 	w->answered_ms = clock_now_ms();
@@ -233,21 +233,21 @@ static enum awaited boot_wait_look(struct boot_wait *w)
 static const char *boot_wait_sentence(const struct boot_wait *w, enum awaited awaited)
 {
 	uint64_t left_ms = w->begin_ms + BOOT_WAIT_PRIMARY_MS - clock_now_ms();
-	time_t end = time(NULL) + (time_t)(left_ms / 1000);
+	time_t end = time(nullptr) + (time_t)(left_ms / 1000);
 	char until[16] = "";
 	struct tm local;
 
 	if (awaited == AWAITS_QUORUM)
 		return "Pacemaker starts when this node has quorum, which the recovery of a "
 		       "database needs";
-	if (localtime_r(&end, &local) != NULL)
+	if (localtime_r(&end, &local) != nullptr)
 		(void)strftime(until, sizeof(until), "%H:%M:%S", &local);
 	if (awaited == AWAITS_MEMBER)
 		return text_make("Pacemaker waits until %s for its start on the other members, "
 				 "which may have newer data",
 				 until);
 	return text_make("Pacemaker waits until %s for %s, which may have newer data", until,
-			 w->primary_name != NULL ? w->primary_name : "a missing node");
+			 w->primary_name != nullptr ? w->primary_name : "a missing node");
 }
 
 static bool boot_wait_holds(void)
@@ -285,7 +285,7 @@ static void boot_wait_wait(struct boot_wait *w)
 	char *recorded = node_load(BOOT_WAIT_PRIMARY);
 	enum awaited awaited;
 
-	w->primary_id = (uint32_t)strtoul(recorded != NULL ? recorded : "0", NULL, 10);
+	w->primary_id = (uint32_t)strtoul(recorded != nullptr ? recorded : "0", nullptr, 10);
 	free(recorded);
 	while ((awaited = boot_wait_look(w)) != AWAITS_NOTHING) {
 		/* Somebody has called boot_wait_end(). */
@@ -325,7 +325,7 @@ static uint64_t unit_time_us(const char *unit, const char *event)
 {
 	const char *name = text_make("ExecMain%sTimestampMonotonic", event);
 
-	return strtoull(unit_property(unit, name), NULL, 10);
+	return strtoull(unit_property(unit, name), nullptr, 10);
 }
 
 bool boot_wait_note_end(const char *exit_status)
@@ -346,7 +346,7 @@ const char *boot_wait_reason(void)
 {
 	static char line[256];
 
-	return smallfile_read_line(BOOT_WAIT_REASON, line, sizeof(line)) ? line : NULL;
+	return smallfile_read_line(BOOT_WAIT_REASON, line, sizeof(line)) ? line : nullptr;
 }
 
 bool boot_wait_end(void)

@@ -6,16 +6,15 @@
 #ifndef QARBCTL_NODE_BOOT_WAIT_H
 #define QARBCTL_NODE_BOOT_WAIT_H
 
-#include <stdbool.h>
-
 /* Wait, and then start Pacemaker.  returns: false, after printing the reason, if that fails. */
 bool boot_wait_run(void);
 
 /* After each end of Pacemaker. If it may have left services, the next one does not wait.
- * in: exit_status, as systemd names it, or NULL.  returns: like boot_wait_run(). */
+ * in: exit_status, as systemd names it, or nullptr.  returns: like boot_wait_run(). */
 bool boot_wait_note_end(const char *exit_status);
 
-/* For other processes.  returns: what Pacemaker waits for, as a sentence; NULL if it does not. */
+/* For other processes.  returns: what Pacemaker waits for, as a sentence; nullptr if it does
+ * not. */
 const char *boot_wait_reason(void);
 /* Let Pacemaker start now.  returns: false, after printing the reason, if that fails. */
 bool boot_wait_end(void);

@@ -47,7 +47,7 @@ void conf_remove(struct conf *f, const char *path)
 	size_t length = strlen(path), size = 0;
 
 	while (corosync_conf_next(&in)) {
-		if (strncmp(in.path, path, length) == 0 && strchr(".", in.path[length]) != NULL)
+		if (strncmp(in.path, path, length) == 0 && strchr(".", in.path[length]) != nullptr)
 			continue;
 		memmove(f->text + size, in.line, in.length);
 		size += in.length;
@@ -67,7 +67,7 @@ static struct conf_place conf_find_place(struct conf *f, const char *key)
 										  : in.prefix);
 
 		if (in.mark == ':' && in.depth == 1 &&
-		    (p.step == NULL || strncmp(in.path, key, known) == 0))
+		    (p.step == nullptr || strncmp(in.path, key, known) == 0))
 			p.step = in.line;
 		if (in.mark == 0 || known == 0 || known < p.known ||
 		    strncmp(in.path, key, known) != 0)
@@ -75,16 +75,16 @@ static struct conf_place conf_find_place(struct conf *f, const char *key)
 		if (in.mark != '}')
 			p = (struct conf_place){ in.line + in.length, known, in.line,
 						 in.mark == '{', p.step };
-		else if (strchr(key + known, '.') != NULL)
+		else if (strchr(key + known, '.') != nullptr)
 			p.at = in.line;
 	}
-	p.step = p.step != NULL ? p.step : "  ";
+	p.step = p.step != nullptr ? p.step : "  ";
 	return p;
 }
 
 static const char *conf_line_end(const struct conf *f)
 {
-	return strstr(f->text, "\r\n") != NULL ? "\r\n" : "\n";
+	return strstr(f->text, "\r\n") != nullptr ? "\r\n" : "\n";
 }
 
 /* Add the outermost section that the key lacks, or else the key without a value. */
@@ -94,7 +94,7 @@ static void conf_insert(struct conf *f, const struct conf_place *p, const char *
 	const char *lead = p->at != f->text && p->at[-1] != '\n' ? eol : "";
 	const char *indent = text_make("%.*s%.*s", (int)strspn(p->line, " \t"), p->line,
 				       p->deeper ? (int)strspn(p->step, " \t") : 0, p->step);
-	const char *rest = strchr(word, '.') == NULL ? ": " : text_make(" {%s%s}", eol, indent);
+	const char *rest = strchr(word, '.') == nullptr ? ": " : text_make(" {%s%s}", eol, indent);
 	const char *lines = text_make("%s%s%.*s%s%s", lead, indent, (int)strcspn(word, "."), word,
 				      rest, eol);
 
@@ -106,7 +106,7 @@ void conf_set(struct conf *f, const char *key, const char *value)
 	struct conf_place p;
 	const char *old;
 
-	if (strpbrk(value, "{\r\n") != NULL)
+	if (strpbrk(value, "{\r\n") != nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: the value must not contain '{' or a line end",
 			     key);
 	for (p = conf_find_place(f, key); key[p.known] != 0; p = conf_find_place(f, key))
@@ -152,7 +152,7 @@ bool conf_has(const struct conf *f, const char *key, const char *value)
 {
 	const char *text = config_find(&f->items, key);
 
-	return text != NULL && strcasecmp(text, value) == 0;
+	return text != nullptr && strcasecmp(text, value) == 0;
 }
 
 bool conf_has_section(const struct conf *f, const char *section)
@@ -162,7 +162,8 @@ bool conf_has_section(const struct conf *f, const char *section)
 	size_t length = strlen(section);
 
 	while (corosync_conf_next(&in))
-		if (strncmp(in.path, section, length) == 0 && strchr(".", in.path[length]) != NULL)
+		if (strncmp(in.path, section, length) == 0 &&
+		    strchr(".", in.path[length]) != nullptr)
 			return true;
 	return false;
 }
@@ -191,7 +192,7 @@ void conf_unset(struct conf *f, const char *path)
 
 	conf_remove(f, path);
 	while (strncmp(section, QARB, strlen(QARB)) == 0 &&
-	       strchr(section + strlen(QARB), '.') != NULL) {
+	       strchr(section + strlen(QARB), '.') != nullptr) {
 		*strrchr(section, '.') = 0;
 		if (!conf_has_key_in(f, section))
 			conf_remove(f, section);
@@ -203,8 +204,8 @@ void conf_set_times(struct conf *f, const struct policy *p)
 	const char *dead = config_find(&f->items, QARB "dead_ms");
 
 	/* The longest interval, which a far bucket gets, suits only its own dead_ms. */
-	if (dead != NULL &&
-	    conf_has(f, QARB "interval_ms", text_make("%lu", strtoul(dead, NULL, 10) / 6)))
+	if (dead != nullptr &&
+	    conf_has(f, QARB "interval_ms", text_make("%lu", strtoul(dead, nullptr, 10) / 6)))
 		conf_remove(f, QARB "interval_ms");
 	conf_set_number(f, DEVICE "timeout", p->timeout_ms);
 	conf_set_number(f, DEVICE "sync_timeout", p->sync_timeout_ms);

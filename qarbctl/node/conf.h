@@ -14,7 +14,7 @@
 /* The struct is too large for the stack. It must be zero at first. */
 struct conf {
 	char *text;
-	const char *origin; /* the text as change_begin() loaded it, or NULL */
+	const char *origin; /* the text as change_begin() loaded it, or nullptr */
 	/* If the arbiter of the text or of the origin is a qnetd: whether qarbd is the device. */
 	bool taken_over, origin_taken_over;
 	struct config_items items;	/* the keys of the text */
@@ -22,7 +22,7 @@ struct conf {
 	struct config_problems reasons; /* why they chose their values, for --verbose */
 };
 
-/* Begin with a file, or with a copy of a text.  in: path, NULL for CTL_CONFIG. */
+/* Begin with a file, or with a copy of a text.  in: path, nullptr for CTL_CONFIG. */
 void conf_load(struct conf *f, const char *path);
 void conf_begin(struct conf *f, const char *text);
 

@@ -15,13 +15,13 @@ static bool uses_knet(const struct config_items *items)
 {
 	const char *transport = config_find(items, "totem.transport");
 
-	return transport == NULL || strcmp(transport, "knet") == 0;
+	return transport == nullptr || strcmp(transport, "knet") == 0;
 }
 
 struct patient end_consensus_check_file(const struct config_items *items, const struct config *c,
 					struct config_problems *problems)
 {
-	struct patient found = { 0 };
+	struct patient found = {};
 	struct paths paths;
 
 	if (!c->policy.end_consensus)
@@ -84,6 +84,6 @@ struct patient end_consensus_check_running(struct config_problems *problems)
 
 	if (corosync_conf_read(CTL_CONFIG, &items, error, sizeof(error)) != RC_OK ||
 	    config_parse(&items, &c, &ignored) != RC_OK)
-		return (struct patient){ 0 };
+		return (struct patient){};
 	return end_consensus_check_file(&items, &c, problems);
 }

@@ -26,7 +26,7 @@ const struct ipc_status *local_ask_qarbd(void)
 	static struct ipc_response r;
 
 	if (ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r) != COMMAND_DONE)
-		return NULL;
+		return nullptr;
 	return &r.status;
 }
 
@@ -42,7 +42,7 @@ void local_confirm(const struct change_options *o)
 		return;
 	(void)fputs("Go on? [y/N] ", stdout);
 	(void)fflush(stdout);
-	if (fgets(answer, sizeof(answer), stdin) == NULL)
+	if (fgets(answer, sizeof(answer), stdin) == nullptr)
 		(void)putchar('\n');
 	answer[strcspn(answer, " \r\n")] = 0;
 	if (strcasecmp(answer, "y") != 0 && strcasecmp(answer, "yes") != 0)
@@ -67,7 +67,7 @@ static const char *output_as_one_line(const char *errors)
 	char *rest = text_make("%s\n%s", errors, local_output);
 	const char *text = "";
 
-	for (const char *line; (line = strsep(&rest, "\r\n")) != NULL;)
+	for (const char *line; (line = strsep(&rest, "\r\n")) != nullptr;)
 		if (line[0] != 0)
 			text = text_make("%s%s%s", text, text[0] != 0 ? "; " : "", line);
 	return text;
@@ -80,7 +80,7 @@ static bool conclude(const char *const words[], int code, const char *errors, bo
 		local_output[n - 1] = 0;
 	if (code != 0 && report)
 		(void)command_refuse(COMMAND_FAILED, "%s %s failed: %s", words[0],
-				     words[1] != NULL ? words[1] : "",
+				     words[1] != nullptr ? words[1] : "",
 				     code == CHILD_TIMED_OUT ? "out of time"
 							     : output_as_one_line(errors));
 	return code == 0;
@@ -93,9 +93,9 @@ bool local_run(const char *const argv[], bool report)
 
 	free(local_output);
 	code = child_run(argv, &o, &local_output);
-	if (local_output == NULL)
+	if (local_output == nullptr)
 		local_output = strdup(strerror(errno));
-	if (local_output == NULL)
+	if (local_output == nullptr)
 		abort();
 	return conclude(argv, code, "", report);
 }
@@ -151,7 +151,7 @@ bool local_write(const char *path, const char *text, unsigned int mode)
 {
 	char target[PATH_MAX];
 	struct stat old;
-	bool keep = mode != 0600 && realpath(path, target) != NULL && stat(target, &old) == 0;
+	bool keep = mode != 0600 && realpath(path, target) != nullptr && stat(target, &old) == 0;
 	mode_t mask = umask(0);
 	bool good = keep ? write_like(target, text, &old)
 			 : smallfile_replace(AT_FDCWD, path, text, mode);

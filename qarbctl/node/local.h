@@ -20,8 +20,8 @@ extern volatile sig_atomic_t local_signal;
 /* Run a program on this node, such as LOCAL_RUN("systemctl", "start", "qarbd"). A signal does not
  * interrupt it. LOCAL_RUN() prints why it failed, and LOCAL_ASK() prints nothing.
  * returns: whether it succeeded. */
-#define LOCAL_RUN(...) local_run((const char *const[]){ __VA_ARGS__, NULL }, true)
-#define LOCAL_ASK(...) local_run((const char *const[]){ __VA_ARGS__, NULL }, false)
+#define LOCAL_RUN(...) local_run((const char *const[]){ __VA_ARGS__, nullptr }, true)
+#define LOCAL_ASK(...) local_run((const char *const[]){ __VA_ARGS__, nullptr }, false)
 bool local_run(const char *const argv[], bool report);
 /* The same for Pacemaker's programs, such as PACEMAKER_ASK(CRM_NODE, "--list"). Their warnings do
  * not get into local_output. */
@@ -32,10 +32,10 @@ bool local_run(const char *const argv[], bool report);
 	local_run_pacemaker((struct cibprograms_call){ PROGRAM_##name, .args = { __VA_ARGS__ } },  \
 			    false)
 bool local_run_pacemaker(struct cibprograms_call call, bool report);
-/* What the last program printed. It is never NULL after either function. */
+/* What the last program printed. It is never nullptr after either function. */
 extern char *local_output;
 
-/* returns: the status until the next call, or NULL unless qarbd runs and has a configuration. */
+/* returns: the status until the next call, or nullptr unless qarbd runs and has a configuration. */
 const struct ipc_status *local_ask_qarbd(void);
 
 /* Replace a file durably. Unless mode is 0600, an existing file keeps its links, owner, group and

@@ -14,14 +14,14 @@ static char *node_copy(const char *text)
 {
 	char *copy = strdup(text);
 
-	if (copy == NULL)
+	if (copy == nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
 	return copy;
 }
 
 static enum node_device node_device_of(const struct config_items *items, bool taken_over)
 {
-	if (config_find(items, "quorum.device.model") == NULL)
+	if (config_find(items, "quorum.device.model") == nullptr)
 		return NODE_NO_DEVICE;
 	if (config_suits_qdevice(items))
 		return taken_over ? NODE_QARB : NODE_QDEVICE;
@@ -33,7 +33,7 @@ static const char *node_value(const struct conf *f, const char *key)
 {
 	const char *value = config_find(&f->items, key);
 
-	return value != NULL ? value : "";
+	return value != nullptr ? value : "";
 }
 
 static void node_parse_cluster(struct node_file *f, const struct conf *parsed)
@@ -47,7 +47,7 @@ static void node_parse_cluster(struct node_file *f, const struct conf *parsed)
 	for (uint32_t n = 0; n < c->nodes.count; n++) {
 		const char *address = node_address(parsed, c->nodes.node_id[n]);
 
-		if (address == NULL)
+		if (address == nullptr)
 			address = "";
 		(void)snprintf(f->address[n], sizeof(f->address[n]), "%s", address);
 		if (c->node_name[n][0] == 0)
@@ -136,11 +136,11 @@ char *node_load_conf(const char *path)
 	char error[CONFIG_LINE_SIZE];
 	char *text = node_load(path);
 
-	if (text == NULL ||
+	if (text == nullptr ||
 	    corosync_conf_parse(text, strlen(text), &items, error, sizeof(error)) == RC_OK)
 		return text;
 	free(text);
-	return NULL;
+	return nullptr;
 }
 
 /* returns: whether the file has a version that can be raised. */
@@ -176,7 +176,7 @@ bool node_same(const char *a, const char *b)
 	char *first, *second;
 	bool same;
 
-	if (a == NULL || b == NULL)
+	if (a == nullptr || b == nullptr)
 		return false;
 	first = node_raise_version(a, a);
 	second = node_raise_version(b, a);
@@ -196,7 +196,7 @@ const char *node_address(const struct conf *f, uint32_t id)
 		    found == id)
 			return config_find(&f->items, text_make("nodelist.node.%u.ring0_addr", i));
 	}
-	return NULL;
+	return nullptr;
 }
 
 const char *node_name(const struct node_file *f, uint32_t id)
@@ -266,7 +266,7 @@ bool node_knows_silent(const struct config *c, uint32_t arbiter)
 {
 	const struct ipc_status *s = local_ask_qarbd();
 
-	if (s == NULL)
+	if (s == nullptr)
 		return false;
 	for (uint32_t i = 0; i < s->arb.arbiter_count; i++)
 		if (node_status_is_of(&s->disk[i], &c->arbiter[arbiter]))

@@ -11,7 +11,7 @@ struct change_options {
 	bool dry_run;
 	bool verbose; /* the plan also has the diff, the steps, the reasons and all costs */
 	bool no_ssh;
-	const char *ssh_user; /* NULL: as ssh_config says */
+	const char *ssh_user; /* nullptr: as ssh_config says */
 	bool initialise;      /* initialise the arbiters even if they stay the same */
 	bool repair;	      /* do that if the file stays the same, and a node has no vote */
 	bool undo;	      /* take back an unfinished change by undoing its steps */
@@ -19,7 +19,7 @@ struct change_options {
 	bool of_arbiters;     /* only the arbiters change, which also works while nodes are off */
 	bool others_are_off;  /* leave out the nodes that are no members */
 	bool lacks_history;   /* the new file has no device only because the old one is not known */
-	/* The new file of an unfinished change, with what was edited since; or NULL. */
+	/* The new file of an unfinished change, with what was edited since; or nullptr. */
 	const char *edited_goal;
 	/* The plan shows the errors and warnings that `qarb-crm check` finds. */
 	bool shows_pacemaker;
@@ -28,7 +28,7 @@ struct change_options {
 /* Whether one of the following options was given. */
 static inline bool change_options_given(const struct change_options *o)
 {
-	return o->yes || o->dry_run || o->verbose || o->no_ssh || o->ssh_user != NULL;
+	return o->yes || o->dry_run || o->verbose || o->no_ssh || o->ssh_user != nullptr;
 }
 
 /* The rows of a command's option table, and their help. */

@@ -17,7 +17,7 @@ const char *outdated_format(const struct members *nodes)
 
 void outdated_parse(const char *text, struct members *nodes)
 {
-	*nodes = (struct members){ 0 };
+	*nodes = (struct members){};
 	while (*text != 0) {
 		size_t length = strcspn(text, "\n");
 		uint64_t id;
@@ -31,7 +31,7 @@ void outdated_parse(const char *text, struct members *nodes)
 bool outdated_load(const char *path, struct members *nodes)
 {
 	char *text = node_load(path);
-	bool found = text != NULL;
+	bool found = text != nullptr;
 
 	outdated_parse(found ? text : "", nodes);
 	free(text);
@@ -45,7 +45,7 @@ bool outdated_save(const char *path, const struct members *nodes)
 
 struct members outdated_without(const struct members *nodes, uint32_t node_id)
 {
-	struct members rest = { 0 };
+	struct members rest = {};
 
 	for (uint32_t i = 0; i < nodes->count; i++)
 		if (nodes->node_id[i] != node_id)
@@ -55,7 +55,7 @@ struct members outdated_without(const struct members *nodes, uint32_t node_id)
 
 struct members outdated_also_in(const struct members *nodes, const char *path)
 {
-	struct members listed, both = { 0 };
+	struct members listed, both = {};
 
 	(void)outdated_load(path, &listed);
 	for (uint32_t i = 0; i < nodes->count; i++)

@@ -28,7 +28,7 @@ enum rc totem_ask_force_gather(void)
 {
 	cmap_handle_t handle;
 	unsigned int error;
-	char *value = NULL;
+	char *value = nullptr;
 	enum rc rc = RC_GONE;
 
 	if (cmap_connect(&handle, &error) != RC_OK)

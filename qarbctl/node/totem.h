@@ -9,9 +9,9 @@
 
 /* Ask this node's corosync for its timeouts.
  * returns: RC_OK | RC_GONE: corosync is not running, or does not answer. */
-RC_MUST_CHECK enum rc totem_ask(uint32_t *token_ms, uint32_t *consensus_ms);
+enum rc totem_ask(uint32_t *token_ms, uint32_t *consensus_ms);
 /* Does this node's corosync have the key with which qarbd ends its wait for consensus?
  * returns: RC_OK | RC_NOTFOUND | RC_GONE: as for totem_ask(). */
-RC_MUST_CHECK enum rc totem_ask_force_gather(void);
+enum rc totem_ask_force_gather(void);
 
 #endif

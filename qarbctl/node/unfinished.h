@@ -3,9 +3,7 @@
 #ifndef QARBCTL_NODE_UNFINISHED_H
 #define QARBCTL_NODE_UNFINISHED_H
 
-#include <stdbool.h>
-
-/* The files of an unfinished change, for the caller to free. Both are NULL if there is none. */
+/* The files of an unfinished change, for the caller to free. Both are nullptr if there is none. */
 struct unfinished {
 	char *old, *new;
 };
@@ -18,7 +16,7 @@ bool unfinished_exists(void);
 /* Whether there is such a change, and qarbd has the same arbiters before and after it. */
 bool unfinished_keeps_the_arbiters(void);
 
-/* returns: the new file of that change, or NULL if there is none. */
+/* returns: the new file of that change, or nullptr if there is none. */
 const char *unfinished_goal(void);
 /* As taken_over of struct conf, for that file. */
 bool unfinished_goal_is_taken_over(void);

@@ -30,7 +30,7 @@ static bool system_is(const char *state)
 static bool has_job(const char *unit, const char *type)
 {
 	return LOCAL_ASK("systemctl", "list-jobs", "--no-legend", unit) &&
-	       strstr(local_output, text_make("%s ", type)) != NULL;
+	       strstr(local_output, text_make("%s ", type)) != nullptr;
 }
 
 static const struct config_items *unit_hook_read(void)
@@ -38,7 +38,7 @@ static const struct config_items *unit_hook_read(void)
 	static struct conf f;
 	char *text = node_load_conf(CTL_CONFIG);
 
-	conf_begin(&f, text != NULL ? text : "");
+	conf_begin(&f, text != nullptr ? text : "");
 	free(text);
 	return &f.items;
 }
@@ -47,7 +47,7 @@ static bool unit_hook_has_watchdog(void)
 {
 	const char *device = config_find(unit_hook_read(), QARB "watchdog");
 
-	return device != NULL && device[0] == '/';
+	return device != nullptr && device[0] == '/';
 }
 
 static bool has_no_disk(void)

@@ -25,7 +25,7 @@ static const char *writable_try_directory(const char *directory)
 {
 	char *path = text_make("%s/.qarbctl-XXXXXX", directory);
 	int fd = mkostemp(path, O_CLOEXEC);
-	const char *why = NULL;
+	const char *why = nullptr;
 
 	if (fd < 0)
 		return writable_failure(directory);
@@ -42,7 +42,7 @@ const char *writable_why_not(const char *path)
 	struct stat st;
 	int fd;
 
-	while (realpath(nearest, target) == NULL) {
+	while (realpath(nearest, target) == nullptr) {
 		if (errno != ENOENT)
 			return writable_failure(nearest);
 		nearest = dirname(nearest);

@@ -4,7 +4,7 @@
 #define QARBCTL_NODE_WRITABLE_H
 
 /* in: path, absolute, of a file to replace or of a directory to fill. It need not exist yet.
- * returns: as text_make(), a sentence on why that would fail; or NULL. */
+ * returns: as text_make(), a sentence on why that would fail; or nullptr. */
 const char *writable_why_not(const char *path);
 
 #endif

@@ -106,7 +106,7 @@ static void start_node(uint32_t i, uint32_t weight, uint32_t boot)
 	n->voter.host_life = n->corosync.host_life = 100 + boot * NODES_MAX + i;
 	n->voter.registered = n->corosync.registered = true;
 	feed_config(&n->feed, &w->policy, &w->nodes, false, 0);
-	feed_start(&n->feed, NULL, &n->corosync, &n->pub);
+	feed_start(&n->feed, nullptr, &n->corosync, &n->pub);
 	feed_weight(&n->feed, weight);
 	arbiter->start(w, i);
 }
@@ -141,7 +141,7 @@ static uint32_t part_of(const struct predict_split *s, uint32_t node_id)
 /* Find the part that has the vote now. returns: whether every node of it has the vote. */
 static bool find_winner(const struct predict_split *s, uint64_t split_ms, struct predict_result *r)
 {
-	uint32_t yes[NODES_MAX] = { 0 };
+	uint32_t yes[NODES_MAX] = {};
 
 	r->winner = s->count;
 	r->after_ms = 0;
@@ -192,7 +192,7 @@ static void await_winner(const struct predict_split *s, uint64_t end_ms, struct 
 bool predict_begin(const struct policy *p, const struct nodelist *list, const uint32_t *weight)
 {
 	struct predict_split all = { .count = 1 };
-	struct predict_result r = { 0 };
+	struct predict_result r = {};
 
 	arbiter = arbiters[protocol_for(p)];
 	if (list->count > arbiter->nodes_max)
@@ -222,7 +222,7 @@ bool predict_begin(const struct policy *p, const struct nodelist *list, const ui
 /* Set whether a node is fit, can run resources and reaches the arbiter. */
 static void set_state(struct node *n, const struct predict_split *s)
 {
-	struct bridge_record bridge = { 0 };
+	struct bridge_record bridge = {};
 	bool fit = !members_contain(&s->unfit, n->feed.node_id);
 	struct fitness fitness = { .known = true, .fit = fit, .score = fit, .score_max = 1 };
 

@@ -22,7 +22,7 @@ static void send_reply(void *user, uint32_t i, const struct qnet_reply *reply)
 static void qnetd_start(struct world *w, uint32_t i)
 {
 	w->server = (struct qnetd_model){ .send = send_reply, .user = w };
-	w->client[i] = (struct qnetd_client){ 0 };
+	w->client[i] = (struct qnetd_client){};
 }
 
 static void qnetd_take(struct world *w, uint32_t i, const struct actions *out)

@@ -4,7 +4,6 @@
 #ifndef QARBCTL_SHARED_CRMCHECK_H
 #define QARBCTL_SHARED_CRMCHECK_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum crmcheck_result {
@@ -29,10 +28,10 @@ struct crmcheck {
 	struct crmcheck_finding finding[CRMCHECK_FINDINGS_MAX]; /* the first ones */
 };
 
-/* in: config, the path of a planned corosync.conf, or NULL for the usual one; timeout_ms, because
- * Pacemaker's tools may block.  out: c. */
+/* in: config, the path of a planned corosync.conf, or nullptr for the usual one; timeout_ms,
+ * because Pacemaker's tools may block.  out: c. */
 void crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c);
-/* returns: the XML of crm_mon, for the caller to free; or NULL. */
+/* returns: the XML of crm_mon, for the caller to free; or nullptr. */
 char *crmcheck_state(uint32_t timeout_ms);
 /* The same for the live CIB. */
 char *crmcheck_cib(uint32_t timeout_ms);

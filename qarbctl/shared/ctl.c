@@ -52,7 +52,7 @@ void ctl_scan(const char *name, const char *text, size_t size, struct config_ite
 
 const char *ctl_read(const char *path, struct config_items *items)
 {
-	const char *name = path != NULL ? path : CTL_CONFIG;
+	const char *name = path != nullptr ? path : CTL_CONFIG;
 	size_t size = 0;
 	const char *text = ctl_load(name, &size);
 
@@ -115,7 +115,7 @@ const char *ctl_local_time(time_t at)
 	char text[40];
 	struct tm tm;
 
-	if (localtime_r(&at, &tm) == NULL || strftime(text, sizeof(text), "%F %T", &tm) == 0)
+	if (localtime_r(&at, &tm) == nullptr || strftime(text, sizeof(text), "%F %T", &tm) == 0)
 		return "";
 	return text_make("%s", text);
 }
@@ -128,7 +128,7 @@ enum command_form ctl_parse_form(const char *name, const char *help, const char 
 		{ "output-as", 'o', .form = &form, .allowed = forms }, { 0 }
 	};
 
-	ctl_parse(&(struct command_line){ name, help, options, 0, 0, NULL }, &argc, &argv);
+	ctl_parse(&(struct command_line){ name, help, options, 0, 0, nullptr }, &argc, &argv);
 	return form;
 }
 

@@ -25,11 +25,11 @@ enum command_form ctl_parse_form(const char *name, const char *help, const char 
 
 /* End the program unless a file was read. in: rc and error, as from corosync_conf_read(). */
 void ctl_require_file(enum rc rc, const char *error);
-/* returns: the text of a file, or with NULL of standard input, until the next file is read. */
+/* returns: the text of a file, or with nullptr of standard input, until the next file is read. */
 const char *ctl_load(const char *path, size_t *size);
 /* Find the keys in a text.  in: name, for the message. */
 void ctl_scan(const char *name, const char *text, size_t size, struct config_items *items);
-/* Both of the above, for a configuration file.  in: path, or NULL for CTL_CONFIG. */
+/* Both of the above, for a configuration file.  in: path, or nullptr for CTL_CONFIG. */
 const char *ctl_read(const char *path, struct config_items *items);
 /* returns: as text_make(), the path of a file with this text that ends with this process. */
 char *ctl_memory_file(const char *text);

@@ -50,7 +50,7 @@ static int links_print(int argc, char **argv)
 
 static struct links links_parse(const char *marks)
 {
-	struct links links = { 0 };
+	struct links links = {};
 
 	for (uint32_t link = 0; link < LINKS_MAX; link++) {
 		if (marks[link] == LINK_UP)
@@ -67,7 +67,7 @@ bool links_ask(const struct members *nodes, struct links links[NODES_MAX])
 					       .drop_stderr = true,
 					       .timeout_ms = LINKS_WAIT_MS };
 	const char *argv[NODES_MAX + 2] = { "links" };
-	char *output = NULL;
+	char *output = nullptr;
 	bool answered;
 
 	for (uint32_t i = 0; i < nodes->count; i++)

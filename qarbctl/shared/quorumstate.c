@@ -13,7 +13,7 @@ enum { QUORUMSTATE_TRIES = 50, QUORUMSTATE_PAUSE_MS = 100 };
 /* returns: whether corosync has answered. */
 static bool quorumstate_get(uint32_t node_id, struct votequorum_info *info)
 {
-	votequorum_callbacks_t none = { 0 }; /* corosync after 3.1.10 crashes on NULL */
+	votequorum_callbacks_t none = {}; /* corosync after 3.1.10 crashes on nullptr */
 	votequorum_handle_t handle;
 	cs_error_t error = CS_ERR_TRY_AGAIN;
 
@@ -33,7 +33,7 @@ struct quorumstate quorumstate_of(uint32_t node_id)
 	const unsigned int voting = VOTEQUORUM_INFO_QDEVICE_REGISTERED |
 				    VOTEQUORUM_INFO_QDEVICE_ALIVE |
 				    VOTEQUORUM_INFO_QDEVICE_CAST_VOTE;
-	struct votequorum_info info = { 0 };
+	struct votequorum_info info = {};
 	bool answers = quorumstate_get(node_id, &info);
 	unsigned int flags = answers ? info.flags : 0;
 

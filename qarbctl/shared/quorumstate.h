@@ -3,7 +3,6 @@
 #ifndef QARBCTL_SHARED_QUORUMSTATE_H
 #define QARBCTL_SHARED_QUORUMSTATE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct quorumstate {

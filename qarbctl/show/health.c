@@ -33,7 +33,7 @@ static const char monitor_help[] =
 	"      --once            print once and exit; needs no terminal\n"
 	"  -h, --help            print this and exit\n";
 
-/* returns: the health, or NULL if this user may not ask. */
+/* returns: the health, or nullptr if this user may not ask. */
 static const struct health *look_once(struct ctl_reply *reply)
 {
 	static struct ipc_response r;
@@ -42,7 +42,7 @@ static const struct health *look_once(struct ctl_reply *reply)
 	if (reply->exit_code == COMMAND_DONE)
 		return health_examine(&r);
 	if (reply->exit_code == COMMAND_NOT_PERMITTED)
-		return NULL;
+		return nullptr;
 	return health_examine_without_status(reply);
 }
 
@@ -68,7 +68,7 @@ static void wake(void)
 
 	if (pid > 0) {
 		(void)look_once(&reply);
-		(void)waitpid(pid, NULL, 0);
+		(void)waitpid(pid, nullptr, 0);
 		return;
 	}
 	ctl_wake();
@@ -79,7 +79,7 @@ static void wake(void)
 static int show(const struct health *h, const struct ctl_reply *reply, enum command_form form,
 		uint32_t rows)
 {
-	if (h != NULL && reply->exit_code == COMMAND_DONE) {
+	if (h != nullptr && reply->exit_code == COMMAND_DONE) {
 		if (form == FORM_TEXT)
 			health_print(h, rows);
 		else
@@ -87,9 +87,9 @@ static int show(const struct health *h, const struct ctl_reply *reply, enum comm
 		return COMMAND_DONE;
 	}
 	(void)command_refuse(reply->exit_code, "%s", reply->message);
-	if (h != NULL && form == FORM_TEXT)
+	if (h != nullptr && form == FORM_TEXT)
 		health_print_problems(h);
-	else if (h != NULL)
+	else if (h != nullptr)
 		health_emit_without_status(h, form);
 	return reply->exit_code;
 }
@@ -116,7 +116,7 @@ int health_main(int argc, char **argv)
 	enum command_form form = FORM_TEXT;
 	bool check = false, wait = false;
 	uint64_t seconds = UINT32_MAX, end_ms, quiet_until_ms;
-	struct command_list accepted = { 0 };
+	struct command_list accepted = {};
 	const struct command_option options[] = {
 		{ "check", 0, .flag = &check },
 		{ "wait", 0, .flag = &wait, .number = &seconds, .most = WAIT_SECONDS_MAX },
@@ -124,7 +124,7 @@ int health_main(int argc, char **argv)
 		{ "output-as", 'o', .form = &form, .allowed = "text, xml, json or env" },
 		{ 0 },
 	};
-	const struct command_line line = { "health", health_help, options, 0, 0, NULL };
+	const struct command_line line = { "health", health_help, options, 0, 0, nullptr };
 	struct ctl_reply reply;
 	size_t mark = text_mark();
 	const struct health *h;
@@ -142,7 +142,7 @@ int health_main(int argc, char **argv)
 	if (!check)
 		wake();
 	h = look(&reply);
-	while (h != NULL && h->verdict != HEALTH_HEALTHY && clock_now_ms() < end_ms) {
+	while (h != nullptr && h->verdict != HEALTH_HEALTHY && clock_now_ms() < end_ms) {
 		if (clock_now_ms() >= quiet_until_ms)
 			report_wait(h, &reported);
 		text_release(mark);
@@ -150,7 +150,7 @@ int health_main(int argc, char **argv)
 		h = look(&reply);
 	}
 	exit_code = show(h, &reply, form, NODES_MAX);
-	if (h == NULL || exit_code != COMMAND_DONE)
+	if (h == nullptr || exit_code != COMMAND_DONE)
 		return exit_code;
 	if ((check || wait) && h->verdict != HEALTH_HEALTHY)
 		return EXIT_VERDICTS + (int)h->verdict;
@@ -161,7 +161,7 @@ int monitor_main(int argc, char **argv)
 {
 	bool once = false;
 	const struct command_option options[] = { { "once", 0, .flag = &once }, { 0 } };
-	const struct command_line line = { "monitor", monitor_help, options, 0, 0, NULL };
+	const struct command_line line = { "monitor", monitor_help, options, 0, 0, nullptr };
 
 	ctl_parse(&line, &argc, &argv);
 	if (!once && !isatty(STDOUT_FILENO))
@@ -169,9 +169,9 @@ int monitor_main(int argc, char **argv)
 				      "standard output is not a terminal: use --once");
 	for (; ferror(stdout) == 0; (void)sleep(1)) {
 		size_t mark = text_mark();
-		struct winsize w = { 0 };
+		struct winsize w = {};
 
-		(void)printf("%s%s\n", once ? "" : "\033[H\033[2J", ctl_local_time(time(NULL)));
+		(void)printf("%s%s\n", once ? "" : "\033[H\033[2J", ctl_local_time(time(nullptr)));
 		(void)fflush(stdout);
 		if (once)
 			return show_frame(NODES_MAX);

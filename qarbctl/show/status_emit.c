@@ -11,7 +11,7 @@
 #define EMIT_ROW(kind, ...) STATUS_ROW_##kind(STATUS_SKIP, EMIT_FIELD, STATUS_SKIP, __VA_ARGS__)
 #define EMIT_FIELDS(list, record)                                                                  \
 	do {                                                                                       \
-		__typeof__(record) *r __attribute__((unused)) = &(record);                         \
+		[[maybe_unused]] typeof(record) *r = &(record);                                    \
 		list(EMIT_ROW)                                                                     \
 	} while (0)
 
@@ -55,7 +55,7 @@ void status_emit_nodes(struct emit *e, const char *key, const struct members *no
 static void emit_set(struct emit *e, const char *key, const uint32_t *node_of_slot, uint64_t set,
 		     const char *about)
 {
-	struct members nodes = { 0 };
+	struct members nodes = {};
 
 	for (; set != 0; set &= set - 1)
 		nodes.node_id[nodes.count++] = node_of_slot[__builtin_ctzll(set)];
@@ -201,7 +201,7 @@ static void emit_remedy(struct emit *e, const struct problem *p)
 	FIELD(e, "code", field_name(p->remedy.type->code), "Stable name of the remedy.");
 	FIELD(e, "text", p->remedy.text, "What to do, as free text.");
 	FIELD(e, "ready", p->remedy.ready, "False if another problem must be cured first.");
-	FIELD(e, "node", p->remedy.node != NULL ? p->remedy.node->name : "",
+	FIELD(e, "node", p->remedy.node != nullptr ? p->remedy.node->name : "",
 	      "The node on which to act, or empty.");
 	field_open(e, FIELD_LIST, "argv", "The command that cures it. Empty if there is none.");
 	for (uint32_t i = 0; i < p->remedy.argc; i++) {
@@ -227,8 +227,8 @@ static void emit_problems(struct emit *e, const struct health *h)
 		      "Stable name, listed in codes.md.");
 		FIELD(e, "verdict", FIELD_WORD(health_words, health_verdict_of(h, p)),
 		      "The verdict that this problem causes. It is healthy for a mere advice.");
-		FIELD(e, "node", n != NULL ? n->name : "", "The node concerned, or empty.");
-		FIELD(e, "node_id", FIELD_IF(n != NULL, n != NULL ? n->node_id : 0U),
+		FIELD(e, "node", n != nullptr ? n->name : "", "The node concerned, or empty.");
+		FIELD(e, "node_id", FIELD_IF(n != nullptr, n != nullptr ? n->node_id : 0U),
 		      "ID of that node, if any.");
 		FIELD(e, "arbiter",
 		      p->arbiters != 0 ? h->s->disk[slot_first(p->arbiters)].name : "",
@@ -345,7 +345,7 @@ static void emit_health(struct emit *e, const struct health *h)
 	      "The loss of any one arbiter.");
 	FIELD(e, "split", (bool)(quorate && h->survives_split),
 	      "Any split in two. If false, see qarbctl explain for each split.");
-	FIELD(e, "winner", winner != NULL ? winner->name : "",
+	FIELD(e, "winner", winner != nullptr ? winner->name : "",
 	      "The node that would win a split of two members. Empty if it is not known.");
 	emit_survived(e, h, quorate ? h->members & ~h->fatal_nodes & ~h->unchecked_nodes : 0,
 		      quorate ? h->reached & ~h->lost & ~h->fatal_arbiters : 0);

@@ -9,8 +9,8 @@
 #include "qarbctl/health/files.h"
 #include "qarbctl/show/show.h"
 
-/* Print a sample of one arbiter, or of one node on it if node_id is not 0. If s is NULL, the sample
- * has no labels. */
+/* Print a sample of one arbiter, or of one node on it if node_id is not 0. If s is nullptr, the
+ * sample has no labels. */
 static void print_sample(const char *name, struct field_value value, const struct ipc_status *s,
 			 uint32_t arbiter, uint32_t node_id)
 {
@@ -18,13 +18,13 @@ static void print_sample(const char *name, struct field_value value, const struc
 
 	if (value.null)
 		return;
-	if (strstr(name, "_seconds") != NULL)
+	if (strstr(name, "_seconds") != nullptr)
 		text = text_make("%" PRIu64 ".%03" PRIu64, value.number / 1000,
 				 value.number % 1000);
 	else
 		text = text_make("%" PRIu64, value.number);
-	if (s == NULL)
-		metrics_sample(name, text, NULL);
+	if (s == nullptr)
+		metrics_sample(name, text, nullptr);
 	else if (node_id == 0)
 		METRICS_SAMPLE(name, text, "arbiter", s->disk[arbiter].name);
 	else
@@ -35,11 +35,11 @@ static void print_sample(const char *name, struct field_value value, const struc
 /* All samples of a metric must follow its header. So each row loops over its records. */
 #define NODE_METRIC(name, value, help)                                                             \
 	metrics_header(name, help);                                                                \
-	print_sample(name, FIELD_VALUE(value), NULL, 0, 0);
+	print_sample(name, FIELD_VALUE(value), nullptr, 0, 0);
 #define ARBITER_METRIC(name, value, help)                                                          \
 	metrics_header(name, help);                                                                \
 	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {                                      \
-		__typeof__(*records) *r __attribute__((unused)) = &records[i];                     \
+		[[maybe_unused]] typeof(*records) *r = &records[i];                                \
 		print_sample(name, FIELD_VALUE(value), s, i, 0);                                   \
 	}
 #define PEER_METRIC(name, value, help)                                                             \
@@ -57,7 +57,7 @@ static void print_sample(const char *name, struct field_value value, const struc
 /* Print the metrics of a list. `variable` is the name by which its rows find their data. */
 #define PRINT_METRICS(list, row, variable, data)                                                   \
 	do {                                                                                       \
-		__typeof__(*(data)) *(variable) __attribute__((unused)) = (data);                  \
+		[[maybe_unused]] typeof(*(data)) *(variable) = (data);                             \
 		list(row)                                                                          \
 	} while (0)
 
@@ -85,7 +85,7 @@ static void print_latencies(const struct ipc_status *s, const char *name, bool i
 
 static void print_attention(const struct facts *facts)
 {
-	uint32_t count[ARRAY_SIZE(fact_level_words)] = { 0 };
+	uint32_t count[ARRAY_SIZE(fact_level_words)] = {};
 
 	for (uint32_t i = 0; i < facts->count; i++)
 		count[facts->fact[i].level]++;
@@ -104,8 +104,8 @@ static const char *cluster_name(const struct health *h)
 	if (h->s->cluster_name[0] != 0)
 		return h->s->cluster_name;
 	items = health_file()->items;
-	name = items != NULL ? config_find(items, "totem.cluster_name") : NULL;
-	return name != NULL ? name : "";
+	name = items != nullptr ? config_find(items, "totem.cluster_name") : nullptr;
+	return name != nullptr ? name : "";
 }
 
 /* The text of a problem has times in it, so only its code is a label. */
@@ -120,7 +120,7 @@ void status_prometheus_problem(const struct health *h)
 	metrics_header("services_down",
 		       "Number of services that run nowhere, if that was checked.");
 	if (h->services_checked)
-		metrics_sample("services_down", text_make("%u", h->down_count), NULL);
+		metrics_sample("services_down", text_make("%u", h->down_count), nullptr);
 	metrics_header("service_down", "1 for each service that runs nowhere.");
 	for (uint32_t i = 0; i < h->down_count; i++)
 		METRICS_SAMPLE("service_down", "1", "cluster", cluster_name(h), "service",

@@ -7,10 +7,10 @@
 
 /* Scripts look for the labels of the details, and must find each only once. So if the details
  * follow, the labels of the summary begin with a capital letter.
- * in: text, NULL to leave the line out. */
+ * in: text, nullptr to leave the line out. */
 static void summary_line(bool before_details, const char *label, const char *text)
 {
-	if (text != NULL)
+	if (text != nullptr)
 		(void)printf("%c%s: %s\n",
 			     before_details ? toupper((unsigned char)label[0]) : label[0],
 			     label + 1, text);
@@ -64,7 +64,7 @@ static const char *summary_quorum(const struct health *h)
 	const char *answer = h->s->arb.quorate ? "yes" : "NO";
 
 	if (!status_has_corosync(h->s))
-		return NULL;
+		return nullptr;
 	if (others[0] == 0)
 		return text_make("%s, as the only member", answer);
 	return text_make("%s, together with %s", answer, others);
@@ -74,7 +74,7 @@ static const char *summary_arbiter(const struct health *h, uint32_t k)
 {
 	const struct ipc_disk *d = &h->s->disk[k];
 	const char *name = status_arbiter_called(d->device, d->label, h->s->cluster_name);
-	uint64_t lost_ms = h->this_node != NULL ? h->this_node->lost_ms[k] : UINT64_MAX;
+	uint64_t lost_ms = h->this_node != nullptr ? h->this_node->lost_ms[k] : UINT64_MAX;
 
 	if (status_usable(h->s, k) && d->read.count != 0)
 		return text_make("the %s answers in %.1f ms", name, (double)d->read.p50_us / 1000);
@@ -103,13 +103,13 @@ static const char *summary_split(const struct health *h)
 	const struct health_node *winner = health_predict_winner(h);
 
 	if (members < 2 || !h->s->arb.quorate)
-		return NULL;
+		return nullptr;
 	if (members > 2)
 		return "depends on the sides (see 'qarbctl explain')";
-	if (winner != NULL && summary_wins_by_services(h, winner))
+	if (winner != nullptr && summary_wins_by_services(h, winner))
 		return text_make("%s would win, because of the services that it runs",
 				 winner->name);
-	if (winner != NULL)
+	if (winner != nullptr)
 		return text_make("%s would win", winner->name);
 	if (h->reached == 0 && h->voters == 0)
 		return "no node would keep quorum, nor would the survivor of a node failure";
@@ -170,9 +170,9 @@ void status_print_summary(const struct health *h, bool before_details)
 		return;
 	}
 	/* The details have these lines, too. */
-	summary_line(false, "problem", h->problem[0] != 0 ? h->problem : NULL);
-	summary_line(false, "next", h->next[0] != 0 ? h->next : NULL);
-	summary_line(false, "warning", h->r->text[0] != 0 ? h->r->text : NULL);
+	summary_line(false, "problem", h->problem[0] != 0 ? h->problem : nullptr);
+	summary_line(false, "next", h->next[0] != 0 ? h->next : nullptr);
+	summary_line(false, "warning", h->r->text[0] != 0 ? h->r->text : nullptr);
 	status_print_release(h->r);
 	(void)printf("For %s, add --verbose.\n",
 		     summary_has_warnings(s) ? "the warnings and more details" : "more details");

@@ -29,7 +29,7 @@ static const struct {
 /* What is being checked. */
 struct scope {
 	const struct ipc_status *s;
-	const struct disk_status *d; /* the arbiter, or NULL for the whole node */
+	const struct disk_status *d; /* the arbiter, or nullptr for the whole node */
 	const struct ipc_disk *device;
 	const char *arbiter; /* the name in the messages, or empty */
 };
@@ -39,8 +39,9 @@ static struct facts facts;
 /* ADD(scope, row of facts.def, ID of the node concerned or 0, arguments of the text) */
 #define ADD(w, name, ...) add_fact(w, KIND_##name, text_##name, __VA_ARGS__)
 
-__attribute__((format(printf, 3, 5))) static void
-add_fact(const struct scope *w, enum fact_kind kind, const char *format, uint32_t node_id, ...)
+[[gnu::format(printf, 3, 5)]]
+static void add_fact(const struct scope *w, enum fact_kind kind, const char *format,
+		     uint32_t node_id, ...)
 {
 	struct fact *f = &facts.fact[facts.count];
 	va_list ap;
@@ -74,7 +75,7 @@ static const char *list_nodes(const struct ipc_status *s, const struct members *
 
 static const char *list_slots(const struct scope *w, uint64_t set)
 {
-	struct members nodes = { 0 };
+	struct members nodes = {};
 
 	for (; set != 0; set &= set - 1)
 		nodes.node_id[nodes.count++] = w->d->peer[__builtin_ctzll(set)].node_id;
@@ -84,7 +85,7 @@ static const char *list_slots(const struct scope *w, uint64_t set)
 /* The nodes of the node list that are not members. */
 static struct members missing_nodes(const struct ipc_status *s)
 {
-	struct members nodes = { 0 };
+	struct members nodes = {};
 
 	for (uint32_t i = 0; i < s->node_count; i++)
 		if (!members_contain(&s->arb.view.members, s->node[i].node_id))
@@ -149,7 +150,7 @@ static void check_pace(const struct scope *w)
 
 	if (status_slow_beat_ms(w->s) != 0 && status_current(w->s))
 		ADD(w, SLOW_LINE, 0, status_slow_beat_ms(w->s));
-	if (hindrance != NULL)
+	if (hindrance != nullptr)
 		ADD(w, NO_REST, 0, hindrance->cause);
 }
 
@@ -324,7 +325,7 @@ static void check_wait(const struct scope *w)
 	}
 }
 
-/* returns: why the member in slot i cannot use the granted vote, or NULL if it can. */
+/* returns: why the member in slot i cannot use the granted vote, or nullptr if it can. */
 static const char *cannot_cast(const struct ipc_status *s, const struct disk_status *d, uint8_t i)
 {
 	const struct peer_status *p = &d->peer[i];
@@ -353,7 +354,7 @@ static const char *cannot_cast(const struct ipc_status *s, const struct disk_sta
 		return "it reports a different membership";
 	if ((g->set & slot_bit(i)) == 0)
 		return "it is not in the grant yet";
-	return NULL;
+	return nullptr;
 }
 
 static void check_members(const struct scope *w)
@@ -373,7 +374,7 @@ static void check_members(const struct scope *w)
 		const char *why = slot == SLOT_NONE ? "it has no slot on this arbiter"
 						    : cannot_cast(w->s, d, slot);
 
-		if (why != NULL)
+		if (why != nullptr)
 			ADD(w, IMPAIRED, node_id, node_id, status_node_name(w->s, node_id), why);
 	}
 }

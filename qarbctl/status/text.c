@@ -261,17 +261,17 @@ const struct hindrance *status_hindrance(const struct ipc_status *s)
 						 "rest_ms=0'" },
 		[REST_WATCHDOG] = { "a node has a watchdog, which needs heartbeats",
 				    "keep the watchdog, and run 'qarbctl set rest_ms=0'" },
-		[REST_NO_ARBITER] = { "too few arbiters work", NULL },
-		[REST_SLOW] = { "heartbeats are slow", NULL },
+		[REST_NO_ARBITER] = { "too few arbiters work", nullptr },
+		[REST_SLOW] = { "heartbeats are slow", nullptr },
 		[REST_DEGRADED] = { "a member has no vote or is not fit, or another partition runs",
-				    NULL },
+				    nullptr },
 	};
 	const struct hindrance *row = &rows[s->arb.rest];
 
 	/* A disk in memory switches the long lease off, whatever the settings are. */
 	if (s->disk[0].in_memory)
-		return NULL;
-	return s->arb.policy.rest_ms != 0 && row->cause != NULL ? row : NULL;
+		return nullptr;
+	return s->arb.policy.rest_ms != 0 && row->cause != nullptr ? row : nullptr;
 }
 
 bool status_lacks_corosync(const struct ipc_status *s, const struct disk_status *d, uint32_t i)

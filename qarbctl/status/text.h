@@ -64,10 +64,10 @@ bool status_shares_lease(const struct ipc_status *s);
 /* What keeps a cluster with rest_ms from resting. */
 struct hindrance {
 	const char *cause;
-	const char *remedy; /* NULL: the cause is a problem of its own */
+	const char *remedy; /* nullptr: the cause is a problem of its own */
 };
 
-/* returns: NULL if this node rests, is about to, or is not meant to. */
+/* returns: nullptr if this node rests, is about to, or is not meant to. */
 const struct hindrance *status_hindrance(const struct ipc_status *s);
 /* Whether the node in slot i writes heartbeats although its corosync is down. Such a node does not
  * count as live. */

@@ -9,13 +9,13 @@ static const char *const answer_away_words[AWAY_STATE_COUNT] = { "unknown", "non
 
 const char *answer_source(const struct timeline *t, const struct timeline_entry *e)
 {
-	return e->host != NULL ? e->host : node_names_one(t, e->node_id);
+	return e->host != nullptr ? e->host : node_names_one(t, e->node_id);
 }
 
 static const char *answer_value(const struct timeline *t, const struct timeline_cause *c,
 				char placeholder)
 {
-	const struct timeline_entry *e = c->detail != NULL ? c->detail : c->line;
+	const struct timeline_entry *e = c->detail != nullptr ? c->detail : c->line;
 
 	if (placeholder == 'o')
 		return node_names_list(t, c->others);
@@ -30,7 +30,7 @@ const char *answer_fill(const struct timeline *t, const struct timeline_cause *c
 {
 	const char *done = "";
 
-	for (const char *mark; (mark = strchr(text, '%')) != NULL; text = mark + 2)
+	for (const char *mark; (mark = strchr(text, '%')) != nullptr; text = mark + 2)
 		done = text_make("%s%.*s%s", done, (int)(mark - text), text,
 				 answer_value(t, c, mark[1]));
 	return text_make("%s%s", done, text);
@@ -41,8 +41,8 @@ const struct timeline_entry *answer_onset(const struct timeline_incident *i)
 	if (i->before)
 		return i->boot;
 	if (i->first->fact == FACT_DECISION)
-		return i->request != NULL ? i->request : i->result;
-	if (i->first->fact == FACT_REQUEST || i->first->fact == FACT_FENCED || i->loss == NULL)
+		return i->request != nullptr ? i->request : i->result;
+	if (i->first->fact == FACT_REQUEST || i->first->fact == FACT_FENCED || i->loss == nullptr)
 		return i->first;
 	return i->loss;
 }
@@ -52,7 +52,7 @@ const char *answer_zone(uint64_t at_ms)
 	time_t at = (time_t)(at_ms / 1000);
 	struct tm tm;
 
-	return text_make("%s", localtime_r(&at, &tm) != NULL ? tm.tm_zone : "UTC");
+	return text_make("%s", localtime_r(&at, &tm) != nullptr ? tm.tm_zone : "UTC");
 }
 
 bool answer_has_unasked(const struct timeline *t)
@@ -71,8 +71,8 @@ bool answer_is_asked(const struct timeline_question *q, const struct timeline_in
 const char *answer_advice(const struct timeline *t, const struct timeline_cause *c,
 			  const struct timeline_incident *i)
 {
-	const struct timeline_entry *onset = i != NULL ? answer_onset(i) : c->line;
-	bool dc_decided = c->line == NULL && onset->kind == TIMELINE_FENCING;
+	const struct timeline_entry *onset = i != nullptr ? answer_onset(i) : c->line;
+	bool dc_decided = c->line == nullptr && onset->kind == TIMELINE_FENCING;
 
 	if (!c->group->symptom)
 		return "";
@@ -109,7 +109,7 @@ void answer_emit_gaps(struct emit *e, const struct timeline *t)
 static void answer_emit_quote(struct emit *e, const struct timeline *t,
 			      const struct timeline_entry *line)
 {
-	if (line == NULL)
+	if (line == nullptr)
 		return;
 	field_open(e, FIELD_OBJECT, "line", "A line of a log.");
 	FIELD(e, "unix_ms", line->at_ms, "When it was logged.");
@@ -146,7 +146,7 @@ static void answer_emit_away(struct emit *e, const struct timeline_away *away)
 	field_open(e, FIELD_OBJECT, "away", "The services that the incident has interrupted.");
 	FIELD(e, "state", FIELD_WORD(answer_away_words, away->state),
 	      "Whether the lines do not say, no service was interrupted, all are back, or not.");
-	FIELD(e, "services", away->services != NULL ? away->services : "",
+	FIELD(e, "services", away->services != nullptr ? away->services : "",
 	      "Their names, as free text.");
 	FIELD(e, "from_unix_ms", FIELD_UNLESS(0, from_ms),
 	      "When the first of them was interrupted.");
@@ -178,7 +178,7 @@ void answer_emit_incident(struct emit *e, const struct timeline *t,
 	FIELD(e, "fenced_unix_ms", FIELD_IF(fenced, timeline_time(i->result)),
 	      "When it was fenced, if it was.");
 	FIELD(e, "not_fenced_unix_ms",
-	      FIELD_IF(i->result != NULL && !fenced, timeline_time(i->result)),
+	      FIELD_IF(i->result != nullptr && !fenced, timeline_time(i->result)),
 	      "When its last fencing failed, if it did.");
 	FIELD(e, "back_unix_ms", FIELD_UNLESS(0, timeline_time(i->back)),
 	      "When it was back, if it is.");

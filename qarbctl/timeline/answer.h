@@ -12,7 +12,7 @@ const char *answer_source(const struct timeline *t, const struct timeline_entry 
 /* in: text, the brief text or the meaning of the cause's group. */
 const char *answer_fill(const struct timeline *t, const struct timeline_cause *c, const char *text);
 /* returns: where to look for what the lines do not say; "" if they say it.
- * in: i, or NULL for an obstacle. */
+ * in: i, or nullptr for an obstacle. */
 const char *answer_advice(const struct timeline *t, const struct timeline_cause *c,
 			  const struct timeline_incident *i);
 /* returns: the entry with which the incident began to show. */

@@ -12,14 +12,14 @@ enum { CAUSE_AT_ONCE_MS = 3000 };
 static const struct timeline_entry *cause_better(const struct timeline_entry *best,
 						 const struct timeline_entry *e)
 {
-	return best == NULL || e->phrase < best->phrase ? e : best;
+	return best == nullptr || e->phrase < best->phrase ? e : best;
 }
 
-/* returns: the best line about the node with this use in that time, or NULL. */
+/* returns: the best line about the node with this use in that time, or nullptr. */
 static const struct timeline_entry *cause_best(const struct timeline *t, uint32_t node_id,
 					       uint32_t use, uint64_t from_ms, uint64_t to_ms)
 {
-	const struct timeline_entry *best = NULL;
+	const struct timeline_entry *best = nullptr;
 
 	for (const struct timeline_entry *e = events_seek(t, from_ms);
 	     e < TIMELINE_END(t) && e->at_ms <= to_ms; e++)
@@ -28,34 +28,34 @@ static const struct timeline_entry *cause_best(const struct timeline *t, uint32_
 	return best;
 }
 
-/* returns: the line that makes this cause more exact, or NULL. */
+/* returns: the line that makes this cause more exact, or nullptr. */
 static const struct timeline_entry *cause_find_detail(const struct timeline *t,
 						      const struct timeline_entry *line)
 {
 	for (const struct timeline_entry *e = line;
 	     e-- > t->entry && e->at_ms + TIMELINE_PAUSE_MS >= line->at_ms;) {
-		if (e->about != line->about || e->phrase == NULL)
+		if (e->about != line->about || e->phrase == nullptr)
 			continue;
 		if (e->fact == FACT_START || (e->fact == FACT_FENCED && e->yes))
 			break;
-		if (e->node_id == line->node_id && e->phrase->details != NULL &&
+		if (e->node_id == line->node_id && e->phrase->details != nullptr &&
 		    strcmp(e->phrase->details, phrase_group(line->phrase)->code) == 0)
 			return e;
 	}
-	return NULL;
+	return nullptr;
 }
 
-/* in: line, or NULL. */
+/* in: line, or nullptr. */
 static struct timeline_cause cause_from(const struct timeline *t, uint32_t node_id,
 					const struct timeline_entry *line)
 {
 	struct timeline_cause c = { .node_id = node_id, .group = phrase_with_code("unknown") };
 
-	if (line == NULL || line->phrase == NULL)
+	if (line == nullptr || line->phrase == nullptr)
 		return c;
 	c.line = line;
-	c.detail = line->phrase->details == NULL ? cause_find_detail(t, line) : NULL;
-	c.group = phrase_group(c.detail != NULL ? c.detail->phrase : line->phrase);
+	c.detail = line->phrase->details == nullptr ? cause_find_detail(t, line) : nullptr;
+	c.group = phrase_group(c.detail != nullptr ? c.detail->phrase : line->phrase);
 	return c;
 }
 
@@ -63,9 +63,9 @@ static struct timeline_cause cause_from(const struct timeline *t, uint32_t node_
 
 uint64_t cause_silence_ms(const struct timeline_entry *ring)
 {
-	const struct timeline_entry *token = ring != NULL ? ring->token : NULL;
+	const struct timeline_entry *token = ring != nullptr ? ring->token : nullptr;
 
-	if (token == NULL)
+	if (token == nullptr)
 		return 0;
 	/* Old releases do not log the timeout. The wait for consensus is longer than it. */
 	return timeline_earlier(token->at_ms,
@@ -81,13 +81,13 @@ static bool cause_fits_silence(const struct timeline *t, const struct timeline_e
 
 	/* A pause is logged when it is over, and explains only a token that timed out during it. */
 	if (timeline_has(e, USE_PAUSE))
-		return token != NULL &&
+		return token != nullptr &&
 		       e->at_ms + (own_view ? TIMELINE_SKEW_MS : 0) >= token->at_ms &&
 		       timeline_earlier(e->at_ms, e->span_ms) <= token->at_ms;
 	/* A link says nothing if a token came after it went down, or if it leads to the same side.
 	 */
 	if (e->peer_id != 0 &&
-	    (token == NULL || e->at_ms < cause_silence_ms(ring) || peer_lost != own_view))
+	    (token == nullptr || e->at_ms < cause_silence_ms(ring) || peer_lost != own_view))
 		return false;
 	return e->at_ms <= ring->at_ms + TIMELINE_SKEW_MS;
 }
@@ -104,11 +104,11 @@ static uint64_t cause_previous_ring_ms(const struct timeline *t, const struct ti
 const struct timeline_entry *cause_of_silence(const struct timeline *t, uint32_t node_id,
 					      const struct timeline_entry *ring)
 {
-	const struct timeline_entry *best = NULL;
+	const struct timeline_entry *best = nullptr;
 	uint64_t from_ms;
 
 	/* Without a timeout, the node was back before the token was missed. */
-	if (ring->token != NULL)
+	if (ring->token != nullptr)
 		from_ms = cause_silence_ms(ring);
 	else
 		from_ms = max_u64(timeline_earlier(ring->at_ms, TIMELINE_REACTION_MS),
@@ -132,13 +132,13 @@ const struct timeline_entry *cause_of_silence(const struct timeline *t, uint32_t
 static const struct timeline_entry *cause_find_symptom(const struct timeline *t,
 						       const struct timeline_entry *ring)
 {
-	if (ring->token != NULL)
+	if (ring->token != nullptr)
 		return ring->token;
-	for (const struct timeline_entry *e = ring; e < TIMELINE_END(t) && ring->phrase != NULL;
+	for (const struct timeline_entry *e = ring; e < TIMELINE_END(t) && ring->phrase != nullptr;
 	     e++)
 		if (e->fact == FACT_NO_LEAVE && e->node_id == ring->node_id)
 			return e;
-	return NULL;
+	return nullptr;
 }
 
 /* The node's journal ends without a shutdown, and before it has noticed any trouble. A fencing ends
@@ -153,7 +153,7 @@ static void cause_blame_power(struct timeline_incident *i, bool fenced)
 /* The node has booted since its last event, and other nodes left the ring together with it. */
 static bool cause_left_with_others(const struct timeline *t, const struct timeline_incident *i)
 {
-	return i->boot != NULL && i->last_line < i->loss &&
+	return i->boot != nullptr && i->last_line < i->loss &&
 	       i->loss->lost != node_names_bit(t, i->node_id);
 }
 
@@ -162,7 +162,8 @@ static void cause_of_loss(const struct timeline *t, struct timeline_incident *i)
 	const struct timeline_entry *line = cause_of_silence(t, i->node_id, i->loss);
 	uint64_t silence_ms = cause_silence_ms(i->loss);
 
-	i->cause = cause_from(t, i->node_id, line != NULL ? line : cause_find_symptom(t, i->loss));
+	i->cause = cause_from(t, i->node_id,
+			      line != nullptr ? line : cause_find_symptom(t, i->loss));
 	if (silence_ms != 0)
 		i->begin_ms = min_u64(i->begin_ms, silence_ms);
 	else
@@ -173,11 +174,11 @@ static void cause_of_loss(const struct timeline *t, struct timeline_incident *i)
 		i->cause = cause_from(t, i->node_id, i->loss);
 		i->cause.group = phrase_with_code("split");
 		i->cause.others = i->loss->lost;
-	} else if (line == NULL && i->boot != NULL &&
+	} else if (line == nullptr && i->boot != nullptr &&
 		   i->last_line->at_ms <= silence_ms + TIMELINE_SKEW_MS / 2) {
-		cause_blame_power(i, (i->request != NULL && i->request < i->boot) ||
-					     (i->request == NULL && i->result != NULL));
-	} else if (line == NULL && cause_left_with_others(t, i)) {
+		cause_blame_power(i, (i->request != nullptr && i->request < i->boot) ||
+					     (i->request == nullptr && i->result != nullptr));
+	} else if (line == nullptr && cause_left_with_others(t, i)) {
 		/* Another node had stopped the token, and this one lived on for a while. */
 		i->begin_ms = i->last_line->at_ms;
 	}
@@ -188,22 +189,22 @@ static void cause_of_loss(const struct timeline *t, struct timeline_incident *i)
 /* A shutdown can take long, but it cannot have begun before the node joined. */
 static void cause_of_leaving(const struct timeline *t, struct timeline_incident *i)
 {
-	const struct timeline_entry *end = i->loss != NULL ? i->loss : i->exit;
-	bool missed = i->order != NULL && i->order->fact == FACT_DECISION;
+	const struct timeline_entry *end = i->loss != nullptr ? i->loss : i->exit;
+	bool missed = i->order != nullptr && i->order->fact == FACT_DECISION;
 	uint64_t from_ms = timeline_earlier(end->at_ms, TIMELINE_LONGEST_MS);
 	const struct timeline_entry *line;
 
-	if (i->well != NULL)
+	if (i->well != nullptr)
 		from_ms = max_u64(from_ms, timeline_earlier(i->well->at_ms, TIMELINE_SKEW_MS));
 	line = cause_best(t, i->node_id, missed ? WHY_LEFT : WHY_LEFT | WHY_SHUT_DOWN, from_ms,
 			  end->at_ms + TIMELINE_SKEW_MS);
-	i->cause = cause_from(t, i->node_id, line != NULL ? line : i->loss);
-	if (line != NULL)
+	i->cause = cause_from(t, i->node_id, line != nullptr ? line : i->loss);
+	if (line != nullptr)
 		i->begin_ms = min_u64(i->begin_ms, line->at_ms);
 }
 
 /* Pacemaker survives the end of some of its daemons. So only the last such event counts.
- * returns: the line that says why Pacemaker ended on the node before this entry, or NULL. */
+ * returns: the line that says why Pacemaker ended on the node before this entry, or nullptr. */
 static const struct timeline_entry *cause_of_stop(const struct timeline *t, uint32_t node_id,
 						  const struct timeline_entry *end)
 {
@@ -212,21 +213,21 @@ static const struct timeline_entry *cause_of_stop(const struct timeline *t, uint
 		if (e->about == node_id && timeline_has(e, WHY_STOPPED))
 			return cause_best(t, node_id, WHY_STOPPED,
 					  timeline_earlier(e->at_ms, CAUSE_AT_ONCE_MS), e->at_ms);
-	return NULL;
+	return nullptr;
 }
 
 static void cause_of_fencing(const struct timeline *t, struct timeline_incident *i)
 {
-	const struct timeline_entry *stop = NULL;
+	const struct timeline_entry *stop = nullptr;
 
 	if (!timeline_has(i->order, WHY_FENCED))
 		stop = cause_of_stop(t, i->node_id, i->first);
-	i->cause = cause_from(t, i->node_id, stop != NULL ? stop : i->order);
-	if (stop != NULL)
+	i->cause = cause_from(t, i->node_id, stop != nullptr ? stop : i->order);
+	if (stop != nullptr)
 		i->begin_ms = stop->at_ms;
 	/* Pacemaker has not seen the node because that had gone down, together with the others. */
-	if (i->cause.group == phrase_with_code("never-seen") && i->boot != NULL &&
-	    i->loss == NULL) {
+	if (i->cause.group == phrase_with_code("never-seen") && i->boot != nullptr &&
+	    i->loss == nullptr) {
 		i->before = true;
 		cause_blame_power(i, false);
 	}
@@ -235,12 +236,12 @@ static void cause_of_fencing(const struct timeline *t, struct timeline_incident 
 /* Did the fencing come first? Not if the token had timed out before it, and only the ring later. */
 static bool cause_is_fencing(const struct timeline_incident *i)
 {
-	const struct timeline_entry *token = i->loss != NULL ? i->loss->token : NULL;
+	const struct timeline_entry *token = i->loss != nullptr ? i->loss->token : nullptr;
 
 	if (i->first->fact == FACT_RING || i->first->fact == FACT_END ||
 	    i->first->fact == FACT_BOOT)
 		return false;
-	return token == NULL || token > i->first;
+	return token == nullptr || token > i->first;
 }
 
 void cause_explain(const struct timeline *t, struct timeline_incident *i)
@@ -249,9 +250,9 @@ void cause_explain(const struct timeline *t, struct timeline_incident *i)
 		cause_of_fencing(t, i);
 	} else if (incident_left_cleanly(t, i)) {
 		cause_of_leaving(t, i);
-	} else if (i->loss != NULL) {
+	} else if (i->loss != nullptr) {
 		cause_of_loss(t, i);
-	} else if (i->exit != NULL) {
+	} else if (i->exit != nullptr) {
 		i->cause = cause_from(t, i->node_id,
 				      cause_best(t, i->node_id, WHY_SILENT,
 						 timeline_earlier(i->begin_ms, TIMELINE_SKEW_MS),
@@ -282,16 +283,16 @@ static bool cause_outdates(const struct timeline *t, const struct timeline_entry
  * returns: the best line of the node's last attempt, unless it is outdated. */
 static const struct timeline_entry *cause_of_absence(const struct timeline *t, uint32_t node_id)
 {
-	const struct timeline_entry *best = NULL;
+	const struct timeline_entry *best = nullptr;
 
 	for (const struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++) {
-		if (best != NULL && cause_outdates(t, e, best))
-			best = NULL;
+		if (best != nullptr && cause_outdates(t, e, best))
+			best = nullptr;
 		if (e->about != node_id || !timeline_has(e, WHY_AWAY | WHY_IDLE))
 			continue;
-		if (best != NULL &&
+		if (best != nullptr &&
 		    (e->node_id != best->node_id || e->at_ms > best->at_ms + TIMELINE_REACTION_MS))
-			best = NULL;
+			best = nullptr;
 		best = cause_better(best, e);
 	}
 	return best;
@@ -299,11 +300,11 @@ static const struct timeline_entry *cause_of_absence(const struct timeline *t, u
 
 struct timeline_cause cause_find_obstacle(const struct timeline *t, uint64_t first)
 {
-	const struct timeline_entry *line = NULL;
+	const struct timeline_entry *line = nullptr;
 
-	for (; first != 0 && line == NULL; first &= first - 1)
+	for (; first != 0 && line == nullptr; first &= first - 1)
 		line = cause_of_absence(t, t->node[slot_first(first)].id);
-	for (uint32_t i = 0; i < t->names.nodes.count && line == NULL; i++)
+	for (uint32_t i = 0; i < t->names.nodes.count && line == nullptr; i++)
 		line = cause_of_absence(t, t->node[i].id);
-	return line != NULL ? cause_from(t, line->about, line) : (struct timeline_cause){ 0 };
+	return line != nullptr ? cause_from(t, line->about, line) : (struct timeline_cause){};
 }

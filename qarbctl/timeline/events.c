@@ -26,7 +26,7 @@ struct timeline_entry *events_add(struct timeline *t, enum timeline_kind kind, u
 	/* The array may be full if its count is a power of two. */
 	if ((t->count & (t->count - 1)) == 0)
 		t->entry = reallocarray(t->entry, 2 * t->count + 1, sizeof(*t->entry));
-	if (t->entry == NULL)
+	if (t->entry == nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
 	t->entry[t->count] = (struct timeline_entry){ .kind = kind,
 						      .at_ms = at_ms,
@@ -113,14 +113,14 @@ static bool merge_repeats_state(const struct timeline *t, struct merge_node *n,
  * history again.  in: count, the number of entries kept so far. */
 static bool merge_is_copy(const struct timeline *t, size_t count, const struct timeline_entry *e)
 {
-	if (e->phrase == NULL && e->fact != FACT_FENCED)
+	if (e->phrase == nullptr && e->fact != FACT_FENCED)
 		return false;
 	for (const struct timeline_entry *k = t->entry + count;
 	     k-- > t->entry && k->at_ms + MERGE_SAME_MS >= e->at_ms;) {
-		if (k->node_id != e->node_id || k->phrase != e->phrase || k->text == NULL ||
+		if (k->node_id != e->node_id || k->phrase != e->phrase || k->text == nullptr ||
 		    strcmp(k->text, e->text) != 0)
 			continue;
-		return e->phrase == NULL || k->source != e->source;
+		return e->phrase == nullptr || k->source != e->source;
 	}
 	return false;
 }
@@ -158,7 +158,7 @@ static void merge_drop_repetitions(struct timeline *t)
 	for (struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++) {
 		struct merge_node *writer = &nodes[node_names_index(t, e->node_id)];
 
-		if (e->phrase != NULL)
+		if (e->phrase != nullptr)
 			merge_note_line(t, writer, e);
 		else if (merge_repeats_state(t, writer, e))
 			continue;
@@ -191,7 +191,8 @@ static bool merge_is_logged(const struct timeline *t, const struct timeline_entr
 	for (const struct timeline_entry *k =
 		     events_seek(t, timeline_earlier(e->at_ms, MERGE_SAME_MS));
 	     k < TIMELINE_END(t) && k->at_ms <= e->at_ms + MERGE_SAME_MS; k++)
-		if (k->phrase != NULL && k->fact == FACT_FENCED && k->about == e->about && k->yes)
+		if (k->phrase != nullptr && k->fact == FACT_FENCED && k->about == e->about &&
+		    k->yes)
 			return true;
 	return false;
 }
@@ -199,11 +200,11 @@ static bool merge_is_logged(const struct timeline *t, const struct timeline_entr
 /* ---- rings ---- */
 
 /* Not each node logs the timeout of the token. The wait for consensus is 1.2 times as long.
- * returns: the writer's own line since its last ring, or else that of another node, or NULL. */
+ * returns: the writer's own line since its last ring, or else that of another node, or nullptr. */
 static const struct timeline_entry *merge_find_token(const struct timeline *t,
 						     const struct timeline_entry *ring)
 {
-	const struct timeline_entry *other = NULL;
+	const struct timeline_entry *other = nullptr;
 
 	for (const struct timeline_entry *e = ring;
 	     e-- > t->entry && e->at_ms + TIMELINE_LONGEST_MS > ring->at_ms;) {
@@ -213,7 +214,7 @@ static const struct timeline_entry *merge_find_token(const struct timeline *t,
 			break;
 		if (own && e->fact == FACT_TOKEN)
 			return e;
-		if (e->fact == FACT_TOKEN && other == NULL &&
+		if (e->fact == FACT_TOKEN && other == nullptr &&
 		    e->at_ms + 2 * e->span_ms + MERGE_SAME_MS >= ring->at_ms)
 			other = e;
 	}
@@ -233,8 +234,8 @@ static void merge_complete_ring(const struct timeline *t, struct timeline_entry 
 			ring->silent |= e->lost & ring->lost;
 	}
 	/* A trace does not tell how a node left, and an excerpt of a log may lack that line. */
-	if (ring->phrase == NULL ||
-	    (ring->silent == 0 && ring->token != NULL && ring->token->node_id == ring->node_id))
+	if (ring->phrase == nullptr ||
+	    (ring->silent == 0 && ring->token != nullptr && ring->token->node_id == ring->node_id))
 		ring->silent = ring->lost;
 }
 
@@ -245,7 +246,7 @@ void events_settle(struct timeline *t)
 	qsort(t->entry, t->count, sizeof(*t->entry), merge_compare);
 	merge_drop_repetitions(t);
 	for (struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++) {
-		if (e->phrase != NULL || (e->fact != FACT_RING && e->fact != FACT_FENCED))
+		if (e->phrase != nullptr || (e->fact != FACT_RING && e->fact != FACT_FENCED))
 			continue;
 		if ((e->fact == FACT_FENCED && !e->yes) || merge_is_logged(t, e))
 			e->fact = FACT_NONE;

@@ -16,7 +16,7 @@ enum cut_state { CUT_UNKNOWN = 0, CUT_UP, CUT_DOWN };
 struct cut_node {
 	uint32_t id;
 	enum cut_state state;		/* of its Corosync */
-	struct timeline_incident *last; /* its last incident, or NULL */
+	struct timeline_incident *last; /* its last incident, or nullptr */
 	bool absent;			/* it was lost or fenced, and has not joined since */
 	bool restarted;			/* its Corosync has started since it was last lost */
 	bool wanted;			/* a fencing that fails will be tried again */
@@ -40,7 +40,7 @@ static struct cut_node *cut_node(struct cut *c, uint32_t node_id)
 static struct timeline_incident *cut_open(struct cut *c, struct cut_node *n,
 					  const struct timeline_entry *first)
 {
-	if (n->last != NULL)
+	if (n->last != nullptr)
 		n->last->end_ms = min_u64(n->last->end_ms, first->at_ms);
 	n->last = &c->t->incident[c->t->incident_count++];
 	*n->last = (struct timeline_incident){ .node_id = n->id,
@@ -49,15 +49,15 @@ static struct timeline_incident *cut_open(struct cut *c, struct cut_node *n,
 					       .first = first,
 					       .well = n->well };
 	n->absent = n->wanted = false;
-	n->pending = NULL;
+	n->pending = nullptr;
 	return n->last;
 }
 
-/* in: earlier, or NULL. */
+/* in: earlier, or nullptr. */
 static bool cut_follows(const struct timeline_entry *e, const struct timeline_entry *earlier,
 			uint64_t within_ms)
 {
-	return earlier != NULL && e->at_ms <= earlier->at_ms + within_ms;
+	return earlier != nullptr && e->at_ms <= earlier->at_ms + within_ms;
 }
 
 /* Is the node's last incident still open at this event? */
@@ -65,12 +65,12 @@ static bool cut_is_open(const struct cut_node *n, const struct timeline_entry *e
 {
 	const struct timeline_incident *i = n->last;
 
-	if (i == NULL)
+	if (i == nullptr)
 		return false;
 	if (n->absent || n->wanted || cut_follows(e, n->pending, TIMELINE_LONGEST_MS))
 		return true;
 	/* A node that was back before its fencing succeeded is about to leave again. */
-	return incident_is_fenced(i) && i->back != NULL && i->result > i->back &&
+	return incident_is_fenced(i) && i->back != nullptr && i->result > i->back &&
 	       cut_follows(e, i->result, TIMELINE_REACTION_MS);
 }
 
@@ -84,12 +84,12 @@ static struct timeline_incident *cut_leave(struct cut *c, struct cut_node *n,
 
 	n->absent = true;
 	n->restarted = false;
-	i->back = NULL;
+	i->back = nullptr;
 	i->end_ms = UINT64_MAX;
 	/* Its own requests may never get a result. */
 	for (struct cut_node *other = c->node; other < c->node + c->t->node_count; other++)
-		if (other->pending != NULL && other->pending->node_id == n->id)
-			other->pending = NULL;
+		if (other->pending != nullptr && other->pending->node_id == n->id)
+			other->pending = nullptr;
 	return i;
 }
 
@@ -100,7 +100,7 @@ static void cut_return(struct cut_node *n, const struct timeline_entry *e)
 	n->last->back = n->well = e;
 	n->last->end_ms = e->at_ms;
 	n->absent = n->wanted = false;
-	n->decision = NULL;
+	n->decision = nullptr;
 }
 
 /* Each member logs a ring. The view of a node that stays is preferred to that of the lost one. */
@@ -108,9 +108,10 @@ static void cut_loss(struct cut *c, struct cut_node *n, const struct timeline_en
 {
 	struct timeline_incident *i = n->last;
 
-	if (i == NULL || (!incident_same_ring(i->loss, ring) && !incident_same_ring(i->back, ring)))
+	if (i == nullptr ||
+	    (!incident_same_ring(i->loss, ring) && !incident_same_ring(i->back, ring)))
 		i = cut_leave(c, n, ring);
-	if (i->loss == NULL || (i->loss->side != SIDE_STAYS && ring->side == SIDE_STAYS))
+	if (i->loss == nullptr || (i->loss->side != SIDE_STAYS && ring->side == SIDE_STAYS))
 		i->loss = ring;
 }
 
@@ -120,7 +121,7 @@ static bool cut_is_split(const struct cut *c, const struct timeline_entry *ring)
 	for (const struct cut_node *n = c->node; n < c->node + c->t->node_count; n++) {
 		const struct timeline_incident *i = n->last;
 
-		if (i != NULL && i->loss != NULL && i->loss->side == SIDE_UNCLEAR &&
+		if (i != nullptr && i->loss != nullptr && i->loss->side == SIDE_UNCLEAR &&
 		    (n->absent || incident_same_ring(i->back, ring)))
 			return true;
 	}
@@ -129,7 +130,7 @@ static bool cut_is_split(const struct cut *c, const struct timeline_entry *ring)
 
 static void cut_join(struct cut_node *n, const struct timeline_entry *ring)
 {
-	const struct timeline_entry *loss = n->absent ? n->last->loss : NULL;
+	const struct timeline_entry *loss = n->absent ? n->last->loss : nullptr;
 
 	/* Clocks that differ can put another node's record of an earlier ring after the loss. */
 	if (!cut_follows(ring, loss, TIMELINE_SKEW_MS) || ring->ring.seq >= loss->ring.seq)
@@ -138,7 +139,7 @@ static void cut_join(struct cut_node *n, const struct timeline_entry *ring)
 
 static void cut_on_ring(struct cut *c, const struct timeline_entry *e)
 {
-	if (e->phrase != NULL)
+	if (e->phrase != nullptr)
 		cut_node(c, e->node_id)->state = CUT_UP;
 	if (e->side == SIDE_STAYS)
 		for (uint64_t rest = e->lost; rest != 0; rest &= rest - 1)
@@ -175,9 +176,9 @@ static void cut_on_end(struct cut *c, const struct timeline_entry *e)
 {
 	struct cut_node *n = cut_node(c, e->node_id);
 	struct timeline_incident *i = n->id != 0 && n->state != CUT_DOWN ? cut_leave(c, n, e)
-									 : NULL;
+									 : nullptr;
 
-	if (i != NULL && i->exit == NULL && i->boot == NULL)
+	if (i != nullptr && i->exit == nullptr && i->boot == nullptr)
 		i->exit = e;
 	n->state = CUT_DOWN;
 }
@@ -185,9 +186,10 @@ static void cut_on_end(struct cut *c, const struct timeline_entry *e)
 static void cut_on_boot(struct cut *c, const struct timeline_entry *e)
 {
 	struct cut_node *n = cut_node(c, e->node_id);
-	struct timeline_incident *i = n->id != 0 && n->state == CUT_UP ? cut_leave(c, n, e) : NULL;
+	struct timeline_incident *i = n->id != 0 && n->state == CUT_UP ? cut_leave(c, n, e)
+								       : nullptr;
 
-	if (i != NULL && i->exit == NULL && i->boot == NULL) {
+	if (i != nullptr && i->exit == nullptr && i->boot == nullptr) {
 		i->boot = e;
 		i->last_line = n->last_line;
 	}
@@ -200,7 +202,7 @@ static void cut_on_pacemaker(struct cut *c, const struct timeline_entry *e)
 	struct cut_node *n = cut_node(c, e->about);
 	const struct timeline_incident *i = n->last;
 
-	if (i != NULL && i->loss == NULL && i->exit == NULL && i->boot == NULL)
+	if (i != nullptr && i->loss == nullptr && i->exit == nullptr && i->boot == nullptr)
 		cut_return(n, e);
 	if (e->node_id == e->about) {
 		n->well = e;
@@ -211,13 +213,13 @@ static void cut_on_pacemaker(struct cut *c, const struct timeline_entry *e)
 /* ---- fencings ---- */
 
 /* The lost side of a split wants to fence the other side, too. That does not count.
- * returns: the node that is to be fenced, or NULL. */
+ * returns: the node that is to be fenced, or nullptr. */
 static struct cut_node *cut_target(struct cut *c, const struct timeline_entry *e)
 {
 	struct cut_node *n = cut_node(c, e->about);
 
 	if (n->id == 0 || (e->node_id != e->about && cut_node(c, e->node_id)->absent))
-		return NULL;
+		return nullptr;
 	return n;
 }
 
@@ -225,15 +227,15 @@ static struct cut_node *cut_target(struct cut *c, const struct timeline_entry *e
 static void cut_on_decision(struct cut *c, const struct timeline_entry *e)
 {
 	struct cut_node *n = cut_target(c, e);
-	struct timeline_incident *i = n != NULL ? n->last : NULL;
+	struct timeline_incident *i = n != nullptr ? n->last : nullptr;
 
-	if (n == NULL)
+	if (n == nullptr)
 		return;
 	if (!n->decided || !cut_follows(e, n->decision, TIMELINE_SKEW_MS) ||
 	    e->phrase < n->decision->phrase)
 		n->decision = e;
 	n->decided = true;
-	if (i != NULL && i->order == NULL && cut_follows(e, i->request, TIMELINE_SKEW_MS))
+	if (i != nullptr && i->order == nullptr && cut_follows(e, i->request, TIMELINE_SKEW_MS))
 		i->order = e;
 }
 
@@ -248,8 +250,8 @@ static void cut_give_up(struct cut_node *n, const struct timeline_entry *e)
 static void cut_on_scheduled(struct cut *c, const struct timeline_entry *e)
 {
 	for (struct cut_node *n = c->node; n < c->node + c->t->node_count; n++) {
-		if (!n->decided && n->decision != NULL) {
-			n->decision = NULL;
+		if (!n->decided && n->decision != nullptr) {
+			n->decision = nullptr;
 			cut_give_up(n, e);
 		}
 		n->decided = false;
@@ -261,17 +263,17 @@ static void cut_on_withdrawn(struct cut *c, const struct timeline_entry *e)
 	cut_give_up(cut_node(c, e->about), e);
 }
 
-/* Is this fencing a part of the node's last incident?  in: order, its reason, or NULL. */
+/* Is this fencing a part of the node's last incident?  in: order, its reason, or nullptr. */
 static bool cut_is_answer(const struct cut *c, const struct cut_node *n,
 			  const struct timeline_entry *e, const struct timeline_entry *order)
 {
 	const struct timeline_incident *i = n->last;
 
-	if (i == NULL)
+	if (i == nullptr)
 		return false;
 	/* A clean shutdown is over, so a fencing that has a reason of its own is news. */
-	if (timeline_has(order, WHY_FENCED) && order->fact == FACT_DECISION && i->request == NULL &&
-	    incident_left_cleanly(c->t, i))
+	if (timeline_has(order, WHY_FENCED) && order->fact == FACT_DECISION &&
+	    i->request == nullptr && incident_left_cleanly(c->t, i))
 		return false;
 	if (cut_is_open(n, e))
 		return true;
@@ -279,10 +281,10 @@ static bool cut_is_answer(const struct cut *c, const struct cut_node *n,
 		return cut_follows(e, i->result, 2 * TIMELINE_SKEW_MS) && e->fact == FACT_FENCED;
 	/* Pacemaker also fences a node that it has lost, and that was back a moment later. */
 	if (!timeline_has(order, WHY_FENCED))
-		return i->loss != NULL && !incident_left_cleanly(c->t, i) &&
+		return i->loss != nullptr && !incident_left_cleanly(c->t, i) &&
 		       cut_follows(e, i->back, TIMELINE_REACTION_MS);
 	/* An administrator repeats a request that has failed. */
-	return i->back == NULL && cut_follows(e, i->result, TIMELINE_PAUSE_MS);
+	return i->back == nullptr && cut_follows(e, i->result, TIMELINE_PAUSE_MS);
 }
 
 /* returns: the incident of a request or a success. */
@@ -293,11 +295,11 @@ static struct timeline_incident *cut_fencing(struct cut *c, struct cut_node *n,
 	struct timeline_incident *i = n->last;
 
 	if (!cut_is_answer(c, n, e, order)) {
-		i = cut_open(c, n, order != NULL ? order : e);
-		n->wanted = order != NULL &&
+		i = cut_open(c, n, order != nullptr ? order : e);
+		n->wanted = order != nullptr &&
 			    (order->fact == FACT_DECISION || timeline_has(order, USE_RETRIES));
 	}
-	if (i->order == NULL && i->result == NULL)
+	if (i->order == nullptr && i->result == nullptr)
 		i->order = order;
 	return i;
 }
@@ -307,10 +309,10 @@ static void cut_on_request(struct cut *c, const struct timeline_entry *e)
 	struct cut_node *n = cut_target(c, e);
 	struct timeline_incident *i;
 
-	if (n == NULL)
+	if (n == nullptr)
 		return;
 	i = cut_fencing(c, n, e);
-	if (i->request == NULL)
+	if (i->request == nullptr)
 		i->request = e;
 	n->pending = e;
 }
@@ -320,11 +322,11 @@ static void cut_on_failure(struct cut_node *n, const struct timeline_entry *e)
 {
 	struct timeline_incident *i = n->last;
 
-	if (i == NULL || incident_is_fenced(i) || (n->pending == NULL && !n->absent))
+	if (i == nullptr || incident_is_fenced(i) || (n->pending == nullptr && !n->absent))
 		return;
 	i->result = e;
-	i->failures += n->pending != NULL ? 1 : 0;
-	if (!n->absent && !n->wanted && i->back == NULL)
+	i->failures += n->pending != nullptr ? 1 : 0;
+	if (!n->absent && !n->wanted && i->back == nullptr)
 		i->end_ms = e->at_ms;
 }
 
@@ -334,13 +336,13 @@ static void cut_on_success(struct cut *c, struct cut_node *n, const struct timel
 
 	if (!incident_is_fenced(i))
 		i->result = e;
-	if (i->back == NULL) {
+	if (i->back == nullptr) {
 		n->restarted = n->restarted && n->absent;
 		n->absent = true;
 		i->end_ms = UINT64_MAX;
 	}
 	n->wanted = false;
-	n->decision = NULL;
+	n->decision = nullptr;
 }
 
 static void cut_on_result(struct cut *c, const struct timeline_entry *e)
@@ -351,7 +353,7 @@ static void cut_on_result(struct cut *c, const struct timeline_entry *e)
 		cut_on_success(c, n, e);
 	else
 		cut_on_failure(n, e);
-	n->pending = NULL;
+	n->pending = nullptr;
 }
 
 /* ---- the pass ---- */
@@ -378,10 +380,10 @@ static void cut_note_life(struct cut *c, const struct timeline_entry *e)
 	struct cut_node *n = cut_node(c, e->node_id);
 
 	if (e->fact == FACT_BOOT || e->fact == FACT_JOURNAL ||
-	    (e->phrase == NULL && e->kind == TIMELINE_FENCING))
+	    (e->phrase == nullptr && e->kind == TIMELINE_FENCING))
 		return;
 	n->last_line = e;
-	if (n->state == CUT_UNKNOWN && e->phrase != NULL && e->kind != TIMELINE_DAEMON)
+	if (n->state == CUT_UNKNOWN && e->phrase != nullptr && e->kind != TIMELINE_DAEMON)
 		n->state = CUT_UP;
 }
 
@@ -395,8 +397,8 @@ static void cut_drop_abandoned(struct cut *c)
 		const struct timeline_incident *i = &t->incident[k];
 		const struct cut_node *n = cut_node(c, i->node_id);
 
-		if (i->loss != NULL || i->exit != NULL || i->boot != NULL || i->result != NULL ||
-		    (n->last == i && n->pending != NULL))
+		if (i->loss != nullptr || i->exit != nullptr || i->boot != nullptr ||
+		    i->result != nullptr || (n->last == i && n->pending != nullptr))
 			t->incident[count++] = *i;
 	}
 	t->incident_count = count;
@@ -429,10 +431,10 @@ static void cut_make_room(struct timeline *t)
 	size_t most = 1;
 
 	for (const struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++)
-		if (cut_steps[e->fact] != NULL)
+		if (cut_steps[e->fact] != nullptr)
 			most += 1 + (size_t)__builtin_popcountll(e->lost);
 	t->incident = calloc(most, sizeof(*t->incident));
-	if (t->incident == NULL)
+	if (t->incident == nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
 }
 
@@ -447,7 +449,7 @@ void find_incidents(struct timeline *t)
 		c.node[i].id = t->node[i].id;
 	for (const struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++) {
 		cut_note_life(&c, e);
-		if (cut_steps[e->fact] != NULL)
+		if (cut_steps[e->fact] != nullptr)
 			cut_steps[e->fact](&c, e);
 	}
 	cut_drop_abandoned(&c);

@@ -79,7 +79,7 @@ static void nodes_take_name(struct timeline *t, const xmlNode *node)
 	const char *name = cibxml_attribute(node, "uname");
 	uint32_t i = node_names_index(t, (uint32_t)cibvalue_number(cibxml_id(node), 0));
 
-	if (name != NULL && i < t->names.nodes.count && t->names.node_name[i][0] == 0)
+	if (name != nullptr && i < t->names.nodes.count && t->names.node_name[i][0] == 0)
 		(void)config_copy_name(t->names.node_name[i], name);
 }
 
@@ -91,16 +91,16 @@ void node_names_read_cib(struct timeline *t, const char *path)
 	const xmlNode *resources = cibxml_child(configuration, "resources");
 	xmlHashTable *ids;
 
-	if (cib == NULL)
+	if (cib == nullptr)
 		return;
 	for (CIBXML_EACH(node, cibxml_child(configuration, "nodes"), "node"))
 		nodes_take_name(t, node);
 	ids = cibxml_index(configuration);
 	t->fence_devices = " ";
-	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n))
-		if (cibxml_id(n) != NULL && cibxml_has(cibxml_agent(ids, n), "class", "stonith"))
+	for (const xmlNode *n = resources; n != nullptr; n = cibxml_walk(resources, n))
+		if (cibxml_id(n) != nullptr && cibxml_has(cibxml_agent(ids, n), "class", "stonith"))
 			t->fence_devices = text_make("%s%s ", t->fence_devices, cibxml_id(n));
-	xmlHashFree(ids, NULL);
+	xmlHashFree(ids, nullptr);
 	cibxml_free(cib);
 }
 
@@ -111,7 +111,7 @@ void node_names_read(struct timeline *t, const char *path)
 	static struct config_problems problems;
 	char error[CONFIG_LINE_SIZE];
 
-	if (path != NULL)
+	if (path != nullptr)
 		ctl_read(path, &items);
 	else if (corosync_conf_read(CTL_CONFIG, &items, error, sizeof(error)) != RC_OK)
 		return;
@@ -174,12 +174,12 @@ static const char *nodes_resolve(const struct timeline_node *node)
 		struct addrinfo *list;
 		char number[NI_MAXHOST];
 
-		if (node->address[link] == NULL ||
-		    getaddrinfo(node->address[link], NULL, &hints, &list) != 0)
+		if (node->address[link] == nullptr ||
+		    getaddrinfo(node->address[link], nullptr, &hints, &list) != 0)
 			continue;
-		for (const struct addrinfo *a = list; a != NULL; a = a->ai_next)
-			if (getnameinfo(a->ai_addr, a->ai_addrlen, number, sizeof(number), NULL, 0,
-					NI_NUMERICHOST) == 0)
+		for (const struct addrinfo *a = list; a != nullptr; a = a->ai_next)
+			if (getnameinfo(a->ai_addr, a->ai_addrlen, number, sizeof(number), nullptr,
+					0, NI_NUMERICHOST) == 0)
 				all = text_make("%s%s ", all, number);
 		freeaddrinfo(list);
 	}
@@ -193,9 +193,9 @@ uint32_t node_names_find_address(struct timeline *t, const char *address)
 
 	(void)snprintf(word, sizeof(word), " %s ", address);
 	for (uint32_t i = 0; i < t->names.nodes.count; i++) {
-		if (t->node[i].numeric == NULL)
+		if (t->node[i].numeric == nullptr)
 			t->node[i].numeric = nodes_resolve(&t->node[i]);
-		if (strstr(t->node[i].numeric, word) != NULL)
+		if (strstr(t->node[i].numeric, word) != nullptr)
 			return t->names.nodes.node_id[i];
 	}
 	return 0;

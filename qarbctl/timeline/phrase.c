@@ -13,7 +13,7 @@ const struct phrase phrases[] = {
 #define CAUSE(word, few, text) { .code = (word), .brief = (few), .meaning = (text) },
 #define SYMPTOM(word, few, text)                                                                   \
 	{ .code = (word), .brief = (few), .meaning = (text), .symptom = true },
-#define EVENTS { .code = NULL },
+#define EVENTS { .code = nullptr },
 #define LINE(name, releases, event_kind, event_fact, uses, ...)                                    \
 	{ .program = (name),                                                                       \
 	  .versions = (releases),                                                                  \
@@ -52,7 +52,7 @@ static size_t phrase_take_address(const char *text, struct phrase_values *values
 	size_t length = strcspn(text, " ");
 	const char *port = memrchr(text, ':', length);
 
-	if (port == NULL || phrase_copy(values->address, text, (size_t)(port - text)) == 0)
+	if (port == nullptr || phrase_copy(values->address, text, (size_t)(port - text)) == 0)
 		return 0;
 	return length;
 }
@@ -63,8 +63,8 @@ static size_t phrase_take_key(const char *text, struct phrase_values *values)
 	size_t length = strcspn(text, " ");
 	const char *end = memrchr(text, '_', length);
 
-	end = end != NULL ? memrchr(text, '_', (size_t)(end - text)) : NULL;
-	if (end == NULL || phrase_copy(values->resource, text, (size_t)(end - text)) == 0)
+	end = end != nullptr ? memrchr(text, '_', (size_t)(end - text)) : nullptr;
+	if (end == nullptr || phrase_copy(values->resource, text, (size_t)(end - text)) == 0)
 		return 0;
 	return length;
 }
@@ -102,13 +102,13 @@ static size_t phrase_take(char placeholder, const char *text, struct phrase_valu
 	case 'a':
 		return phrase_take_address(text, values);
 	case 'i':
-		values->node_id = (uint32_t)strtoul(text, NULL, 10);
+		values->node_id = (uint32_t)strtoul(text, nullptr, 10);
 		return strspn(text, DIGITS);
 	case 'p':
-		values->peer_id = (uint32_t)strtoul(text, NULL, 10);
+		values->peer_id = (uint32_t)strtoul(text, nullptr, 10);
 		return strspn(text, DIGITS);
 	case 'm':
-		values->ms = min_u64(strtoull(text, NULL, 10), UINT32_MAX);
+		values->ms = min_u64(strtoull(text, nullptr, 10), UINT32_MAX);
 		return values->ms != 0 ? strspn(text, DIGITS ".") : 0;
 	default:
 		return phrase_take_choice(placeholder, text);
@@ -118,8 +118,8 @@ static size_t phrase_take(char placeholder, const char *text, struct phrase_valu
 /* After a mismatch, the last * takes more characters, and the rest is tried again. */
 static bool phrase_matches(const char *pattern, const char *text, struct phrase_values *values)
 {
-	const char *after_star = NULL;
-	const char *star_end = NULL;
+	const char *after_star = nullptr;
+	const char *star_end = nullptr;
 
 	while (*pattern != 0 || *text != 0) {
 		size_t length = *pattern == *text ? 1 : 0;
@@ -136,7 +136,7 @@ static bool phrase_matches(const char *pattern, const char *text, struct phrase_
 		if (length != 0) {
 			pattern += *pattern == '%' ? 2 : 1;
 			text += length;
-		} else if (after_star != NULL && *star_end != 0) {
+		} else if (after_star != nullptr && *star_end != 0) {
 			pattern = after_star;
 			star_end = *pattern == '%' ? star_end + 1
 						   : strchrnul(star_end + 1, *pattern);
@@ -152,7 +152,7 @@ const struct phrase *phrase_find(const char *program, const char *message,
 				 struct phrase_values *values)
 {
 	for (const struct phrase *p = phrases; p < phrases + phrase_count; p++) {
-		if (p->program == NULL || p->program[0] != program[0] ||
+		if (p->program == nullptr || p->program[0] != program[0] ||
 		    strcmp(p->program, program) != 0)
 			continue;
 		values->name[0] = values->address[0] = values->resource[0] = 0;
@@ -160,12 +160,12 @@ const struct phrase *phrase_find(const char *program, const char *message,
 		if (phrase_matches(p->pattern, message, values))
 			return p;
 	}
-	return NULL;
+	return nullptr;
 }
 
 const struct phrase *phrase_group(const struct phrase *line)
 {
-	while (line->program != NULL)
+	while (line->program != nullptr)
 		line--;
 	return line;
 }
@@ -173,7 +173,7 @@ const struct phrase *phrase_group(const struct phrase *line)
 const struct phrase *phrase_with_code(const char *code)
 {
 	for (const struct phrase *p = phrases; p < phrases + phrase_count; p++)
-		if (p->code != NULL && strcmp(p->code, code) == 0)
+		if (p->code != nullptr && strcmp(p->code, code) == 0)
 			return p;
 	abort();
 }

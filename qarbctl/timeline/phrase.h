@@ -3,7 +3,6 @@
 #ifndef QARBCTL_TIMELINE_PHRASE_H
 #define QARBCTL_TIMELINE_PHRASE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -62,11 +61,11 @@ enum phrase_use {
 
 /* A row of phrases.def: the head of a group, or a line. */
 struct phrase {
-	const char *code; /* NULL: the group explains nothing */
+	const char *code; /* nullptr: the group explains nothing */
 	const char *brief;
 	const char *meaning;
 	bool symptom;
-	const char *program; /* NULL: this row is a head */
+	const char *program; /* nullptr: this row is a head */
 	const char *versions;
 	enum timeline_kind kind;
 	enum timeline_fact fact;
@@ -90,7 +89,7 @@ struct phrase_values {
 	uint64_t ms;
 };
 
-/* returns: the first row that matches the message, or NULL. */
+/* returns: the first row that matches the message, or nullptr. */
 const struct phrase *phrase_find(const char *program, const char *message,
 				 struct phrase_values *values);
 /* returns: the head of the line's group, which has the code and the meaning. */

@@ -27,7 +27,7 @@ static struct history_row history_row(const struct timeline *t, const struct tim
 {
 	const char *own_zone = answer_zone(i->begin_ms);
 	bool other_zone = strcmp(own_zone, zone) != 0;
-	bool failed = i->result != NULL && !i->result->yes;
+	bool failed = i->result != nullptr && !i->result->yes;
 
 	return (struct history_row){ {
 		text_make("%zu", (size_t)(i - t->incident) + 1),
@@ -54,7 +54,7 @@ static void history_print_table(const struct timeline *t, const struct timeline_
 	const char *zone = answer_zone(first->begin_ms);
 	const struct history_row head = { { "#", text_make("WHEN (%s)", zone), "NODE", "CAUSE",
 					    "SERVICE AWAY" } };
-	size_t width[COLUMN_COUNT] = { 0 };
+	size_t width[COLUMN_COUNT] = {};
 
 	for (size_t i = 0; i <= count; i++) {
 		const struct history_row row = i < count ? history_row(t, first + i, zone) : head;
@@ -90,7 +90,7 @@ static void history_print(const struct timeline *t, const struct timeline_questi
 
 void print_history(const struct timeline *t, const struct timeline_question *q)
 {
-	const struct timeline_incident *first = NULL;
+	const struct timeline_incident *first = nullptr;
 	size_t count = 0;
 	struct emit e;
 

@@ -27,12 +27,12 @@ struct text_view {
 
 /* ---- what to show ---- */
 
-/* Widen the view, so that it has this entry.  in: e, or NULL. */
+/* Widen the view, so that it has this entry.  in: e, or nullptr. */
 static void text_include(struct text_view *v, const struct timeline_entry *e)
 {
-	if (e != NULL && (v->first == NULL || e < v->first))
+	if (e != nullptr && (v->first == nullptr || e < v->first))
 		v->first = e;
-	if (e != NULL && (v->end == NULL || e >= v->end))
+	if (e != nullptr && (v->end == nullptr || e >= v->end))
 		v->end = e + 1;
 }
 
@@ -40,7 +40,7 @@ static void text_add_incident(const struct timeline *t, struct text_view *v,
 			      const struct timeline_incident *i)
 {
 	bool fenced = incident_is_fenced(i);
-	bool absent = fenced || i->loss != NULL || i->exit != NULL || i->boot != NULL;
+	bool absent = fenced || i->loss != nullptr || i->exit != nullptr || i->boot != nullptr;
 
 	v->incident[v->count++] = i;
 	if (absent && i->cause.others == 0)
@@ -64,14 +64,14 @@ static void text_open_at_ring(const struct timeline *t, struct text_view *v,
 	uint64_t silence_ms = cause_silence_ms(ring);
 
 	v->ring_ms = ring->at_ms;
-	v->vote_ms = vote != NULL ? vote->at_ms : 0;
+	v->vote_ms = vote != nullptr ? vote->at_ms : 0;
 	v->seen = silence_ms != 0 && silence_ms <= v->first->at_ms;
 	if (v->seen) {
 		v->zero_ms = silence_ms;
 		text_include(v, events_seek(t, silence_ms));
 	}
 	/* Without a log, the missing heartbeats are the first sign. */
-	for (const struct timeline_entry *e = ring; ring->phrase == NULL && !v->seen &&
+	for (const struct timeline_entry *e = ring; ring->phrase == nullptr && !v->seen &&
 						    e-- > t->entry && e->fact != FACT_RING &&
 						    e->at_ms + TIMELINE_REACTION_MS > ring->at_ms;)
 		if (e->fact == FACT_DEAD && (ring->lost & node_names_bit(t, e->about)) != 0)
@@ -103,8 +103,8 @@ static void text_choose_incident(const struct timeline *t, const struct timeline
 			text_add_incident(t, v, i);
 		else if (i < chosen)
 			next_ms = i->begin_ms;
-	if (v->first != NULL && v->end != NULL) {
-		if (chosen->loss != NULL)
+	if (v->first != nullptr && v->end != nullptr) {
+		if (chosen->loss != nullptr)
 			text_open_at_ring(t, v, chosen->loss);
 		text_close(t, v, next_ms);
 	}
@@ -113,7 +113,7 @@ static void text_choose_incident(const struct timeline *t, const struct timeline
 		v->obstacle = cause_find_obstacle(t, v->lost);
 	for (size_t i = 0; i < v->count; i++)
 		if (v->incident[i]->cause.line == v->obstacle.line)
-			v->obstacle.group = NULL;
+			v->obstacle.group = nullptr;
 }
 
 static void text_choose(const struct timeline *t, const struct timeline_question *q,
@@ -124,8 +124,8 @@ static void text_choose(const struct timeline *t, const struct timeline_question
 	else
 		for (const struct timeline_entry *e = events_seek(t, q->since_ms);
 		     e < TIMELINE_END(t) && e->at_ms <= q->until_ms; e++)
-			text_include(v, e->hidden ? NULL : e);
-	if (v->first != NULL && !v->seen)
+			text_include(v, e->hidden ? nullptr : e);
+	if (v->first != nullptr && !v->seen)
 		v->zero_ms = v->first->at_ms;
 }
 
@@ -142,10 +142,10 @@ static const char *text_of_event(const struct timeline_entry *e, char text[SENTE
 {
 	const char *sentence = strstr(e->text, SENTENCE_KEY);
 
-	if (e->phrase == NULL)
+	if (e->phrase == nullptr)
 		return e->text;
 	text[0] = 0;
-	if (sentence == NULL || strcmp(e->phrase->program, "qarbd") != 0) {
+	if (sentence == nullptr || strcmp(e->phrase->program, "qarbd") != 0) {
 		sentence_add(text, "%s: %s", e->phrase->program, e->text);
 		return text;
 	}
@@ -156,7 +156,7 @@ static const char *text_of_event(const struct timeline_entry *e, char text[SENTE
 
 static void text_print_quote(const struct timeline *t, const struct timeline_entry *e)
 {
-	if (e != NULL)
+	if (e != nullptr)
 		(void)printf("log:  %s %s %s: %s\n", time_of_day(e->at_ms), answer_source(t, e),
 			     e->phrase->program, e->text);
 }
@@ -193,7 +193,7 @@ static void text_print_when(const struct timeline *t, const struct timeline_inci
 			     node_names_list(t, i->cause.others));
 	else
 		(void)printf("%s left the ring", name);
-	if (i->result != NULL && onset != i->result)
+	if (i->result != nullptr && onset != i->result)
 		(void)printf("; %s %s %s later", fencing ? "it" : "its fencing", end,
 			     text_seconds(timeline_earlier(i->result->at_ms, onset->at_ms)));
 	(void)printf("\n");
@@ -202,7 +202,7 @@ static void text_print_when(const struct timeline *t, const struct timeline_inci
 static void text_print_age(const struct timeline *t, const struct timeline_incident *i)
 {
 	(void)printf("age:  %s ago; times are in %s; this is incident %zu of 'qarbctl history'\n",
-		     text_time(timeline_earlier((uint64_t)time(NULL) * 1000U, i->begin_ms)),
+		     text_time(timeline_earlier((uint64_t)time(nullptr) * 1000U, i->begin_ms)),
 		     answer_zone(i->begin_ms), (size_t)(i - t->incident) + 1);
 }
 
@@ -237,7 +237,7 @@ static void text_print_answer(const struct timeline *t, const struct text_view *
 
 		text_print_when(t, i);
 		text_print_why(t, &i->cause, i);
-		if (i->back != NULL)
+		if (i->back != nullptr)
 			(void)printf("back: %s\n", time_of_day(i->back->at_ms));
 	}
 	/* Nodes that were lost together share one account, unless each had services. */
@@ -252,9 +252,9 @@ static void text_print_answer(const struct timeline *t, const struct text_view *
 	}
 	if (v->count != 0)
 		text_print_age(t, v->incident[0]);
-	if (v->obstacle.group != NULL) {
+	if (v->obstacle.group != nullptr) {
 		(void)printf("not back: %s\n", node_names_one(t, v->obstacle.node_id));
-		text_print_why(t, &v->obstacle, NULL);
+		text_print_why(t, &v->obstacle, nullptr);
 	}
 	answer_print_gaps(t);
 }
@@ -284,15 +284,15 @@ static void text_print_events(const struct timeline *t, const struct text_view *
 static void text_print(const struct timeline *t, const struct timeline_question *q,
 		       const struct text_view *v)
 {
-	if (v->first == NULL)
+	if (v->first == nullptr)
 		(void)puts(q->events_only ? "nothing is recorded since then"
 					  : "no loss of a node is recorded");
 	/* A node that was fenced has usually not seen that itself. */
-	if (v->first == NULL && !q->events_only && answer_has_unasked(t))
+	if (v->first == nullptr && !q->events_only && answer_has_unasked(t))
 		(void)puts("do:   run 'qarbctl timeline --all-nodes', because another node may "
 			   "know more");
 	text_print_answer(t, v);
-	if (v->first == NULL || (!q->verbose && !q->events_only))
+	if (v->first == nullptr || (!q->verbose && !q->events_only))
 		return;
 	if (!q->events_only)
 		(void)puts("");
@@ -353,9 +353,9 @@ static void text_emit(const struct timeline *t, const struct text_view *v, enum 
 		field_close(&e);
 	}
 	field_close(&e);
-	if (v->obstacle.group != NULL) {
+	if (v->obstacle.group != nullptr) {
 		field_open(&e, FIELD_OPTIONAL, "obstacle", "Why a node has failed to come back.");
-		answer_emit_cause(&e, t, &v->obstacle, NULL);
+		answer_emit_cause(&e, t, &v->obstacle, nullptr);
 		field_close(&e);
 	}
 	answer_emit_gaps(&e, t);

@@ -38,7 +38,7 @@ static const char *const journal_reasons[JOURNAL_RESULT_COUNT] = {
 	[JOURNAL_TOO_SLOW] = "no complete answer within 20 s",
 	[JOURNAL_TOO_LARGE] = "the cluster's lines have more than 128 MiB",
 };
-_Static_assert(TIMELINE_JOURNALS_MS == 20000, "the reason above names this time");
+static_assert(TIMELINE_JOURNALS_MS == 20000, "the reason above names this time");
 
 /* Any user can log under the name of a daemon, so a line must come from root or from a unit of the
  * cluster. Some daemons run as hacluster, whose id can differ between the nodes. */
@@ -55,7 +55,7 @@ static const char journal_system[] =
 
 struct journal_reader {
 	uint32_t node_id;
-	const struct timeline_node *remote; /* NULL: this node */
+	const struct timeline_node *remote; /* nullptr: this node */
 	const char *name;		    /* of the remote node; may be empty */
 	pid_t pid;
 	FILE *output;
@@ -71,11 +71,12 @@ static char *journal_command(uint64_t from_ms)
 	for (const struct phrase *p = phrases; p < phrases + phrase_count; p++) {
 		const char *match;
 
-		if (p->program == NULL || strncmp(p->program, "systemd", strlen("systemd")) == 0 ||
+		if (p->program == nullptr ||
+		    strncmp(p->program, "systemd", strlen("systemd")) == 0 ||
 		    strcmp(p->program, "kernel") == 0)
 			continue;
 		match = text_make("SYSLOG_IDENTIFIER=%s ", p->program);
-		if (strstr(programs, match) == NULL)
+		if (strstr(programs, match) == nullptr)
 			programs = text_make("%s%s", programs, match);
 	}
 	return text_make("journalctl --quiet --all --no-pager --reverse --output=short-unix "
@@ -110,9 +111,9 @@ static enum journal_result journal_run(const char *const argv[], uint64_t end_ms
 
 static enum journal_result journal_fetch_here(char *command, uint64_t end_ms, FILE *output)
 {
-	const char *argv[JOURNAL_WORDS_MAX + 1] = { NULL };
+	const char *argv[JOURNAL_WORDS_MAX + 1] = { nullptr };
 
-	for (size_t i = 0; command != NULL; i++) {
+	for (size_t i = 0; command != nullptr; i++) {
 		if (i == JOURNAL_WORDS_MAX)
 			abort();
 		argv[i] = strsep(&command, " ");
@@ -126,14 +127,14 @@ static enum journal_result journal_fetch_by_ssh(const struct timeline *t,
 						uint64_t end_ms)
 {
 	const char *const hosts[] = { r->name, r->remote->address[0] };
-	const char *const words[] = { command, NULL };
+	const char *const words[] = { command, nullptr };
 	enum journal_result result = JOURNAL_NO_LOGIN;
 	uint64_t began_ms = clock_now_ms();
 
 	for (size_t i = 0; i < ARRAY_SIZE(hosts) && result == JOURNAL_NO_LOGIN; i++) {
 		struct ssh_login login;
 
-		if (hosts[i] == NULL || hosts[i][0] == 0)
+		if (hosts[i] == nullptr || hosts[i][0] == 0)
 			continue;
 		login = ssh_login_to(r->name, hosts[i], t->ssh_user);
 		login.hurried = !t->patient;
@@ -148,12 +149,12 @@ static void journal_start(const struct timeline *t, struct journal_reader *r, ch
 			  uint64_t end_ms)
 {
 	r->output = fdopen(memfd_create("journal", MFD_CLOEXEC), "w+");
-	r->pid = r->output != NULL ? fork() : -1;
+	r->pid = r->output != nullptr ? fork() : -1;
 	if (r->pid < 0)
 		COMMAND_FAIL(COMMAND_FAILED, "cannot start a process: %s", strerror(errno));
 	if (r->pid != 0)
 		return;
-	if (r->remote == NULL)
+	if (r->remote == nullptr)
 		_exit((int)journal_fetch_here(command, end_ms, r->output));
 	_exit((int)journal_fetch_by_ssh(t, r, command, end_ms));
 }

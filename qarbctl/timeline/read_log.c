@@ -75,11 +75,11 @@ static void log_remove_colours(char *text)
 {
 	char *to = strchr(text, '\033');
 
-	for (const char *from = to; from != NULL;) {
-		const char *end = from[0] == '\033' && from[1] == '[' ? from + 2 : NULL;
+	for (const char *from = to; from != nullptr;) {
+		const char *end = from[0] == '\033' && from[1] == '[' ? from + 2 : nullptr;
 
-		end = end != NULL ? end + strspn(end, DIGITS ";:") : NULL;
-		if (end != NULL && *end == 'm')
+		end = end != nullptr ? end + strspn(end, DIGITS ";:") : nullptr;
+		if (end != nullptr && *end == 'm')
 			from = end + 1;
 		else if ((*to++ = *from++) == 0)
 			return;
@@ -101,12 +101,12 @@ static char *log_parse_zone(char *text, const struct log_format *f, struct log_l
 	char *end;
 
 	text += f->names_zone && *text == ' ' ? 1 : 0;
-	end = *text != ' ' ? strptime(text, "%z", &line->tm) : NULL;
-	line->has_zone = end != NULL || strncmp(text, "UTC ", strlen("UTC ")) == 0;
+	end = *text != ' ' ? strptime(text, "%z", &line->tm) : nullptr;
+	line->has_zone = end != nullptr || strncmp(text, "UTC ", strlen("UTC ")) == 0;
 	return text + strcspn(text, " ");
 }
 
-/* returns: the rest of the text, or NULL if it does not begin with a time. */
+/* returns: the rest of the text, or nullptr if it does not begin with a time. */
 static char *log_parse_time(char *text, struct log_line *line)
 {
 	char *end;
@@ -118,10 +118,10 @@ static char *log_parse_time(char *text, struct log_line *line)
 	for (size_t i = 0; i < ARRAY_SIZE(log_formats) && isalnum((unsigned char)text[0]); i++) {
 		line->tm = (struct tm){ .tm_year = LOG_NO_YEAR };
 		end = strptime(text, log_formats[i].format, &line->tm);
-		if (end != NULL)
+		if (end != nullptr)
 			return log_parse_zone(log_parse_fraction(end, line), &log_formats[i], line);
 	}
-	return NULL;
+	return nullptr;
 }
 
 static time_t log_local_time(struct tm tm, int year)
@@ -138,7 +138,7 @@ static uint64_t log_time_ms(const struct log_line *line)
 	struct tm tm = line->tm;
 
 	if (at == 0 && tm.tm_year == LOG_NO_YEAR) {
-		time_t tomorrow = time(NULL) + 86400;
+		time_t tomorrow = time(nullptr) + 86400;
 		int year = localtime_r(&tomorrow, &tm)->tm_year;
 
 		at = log_local_time(line->tm, year);
@@ -156,8 +156,8 @@ static char *log_skip(char *text, const char brackets[2])
 	char *end;
 
 	text += strspn(text, " \t");
-	end = *text == brackets[0] ? strchr(text, brackets[1]) : NULL;
-	return end != NULL ? end + 1 + strspn(end + 1, " \t") : text;
+	end = *text == brackets[0] ? strchr(text, brackets[1]) : nullptr;
+	return end != nullptr ? end + 1 + strspn(end + 1, " \t") : text;
 }
 
 /* returns: whether the text begins with a time. The strings of `line` point into it. */
@@ -167,14 +167,14 @@ static bool log_parse(char *text, struct log_line *line)
 
 	log_remove_colours(text);
 	text = log_parse_time(text, line);
-	if (text == NULL || *text != ' ')
+	if (text == nullptr || *text != ' ')
 		return false;
 	line->host = log_skip(text, "[]");
 	host_end = line->host + strcspn(line->host, " \n");
 	program = host_end + strspn(host_end, " ");
 	program_end = program + strcspn(program, "[: \n");
 	text = log_skip(program_end, "[]");
-	if (*text == '(' && (end = strstr(text, " | ")) != NULL)
+	if (*text == '(' && (end = strstr(text, " | ")) != nullptr)
 		*end = 0;
 	text = *text == ':' ? text + 1 + strspn(text + 1, " ") : log_skip(text, "()");
 	end = text + strnlen(text, LOG_MESSAGE_MAX);
@@ -193,9 +193,9 @@ static uint64_t log_take_ids(struct timeline *t, const char *message, const char
 {
 	const char *ids = strstr(message, label);
 	uint64_t nodes = 0;
-	char *end = NULL;
+	char *end = nullptr;
 
-	if (ids == NULL)
+	if (ids == nullptr)
 		return 0;
 	ids += strlen(label);
 	for (unsigned long id; (id = strtoul(ids, &end, 10)) != 0; ids = end)
@@ -208,8 +208,8 @@ static void log_take_ring(struct timeline_entry *e, const char *label)
 {
 	const char *ring = strstr(e->text, label);
 
-	if (ring == NULL || sscanf(ring + strlen(label), "%" SCNx32 ".%" SCNx64 ")",
-				   &e->ring.node_id, &e->ring.seq) != 2)
+	if (ring == nullptr || sscanf(ring + strlen(label), "%" SCNx32 ".%" SCNx64 ")",
+				      &e->ring.node_id, &e->ring.seq) != 2)
 		e->fact = FACT_NONE;
 }
 
@@ -272,7 +272,7 @@ static void log_add_entry(struct log_source *s, const struct log_line *line)
 	uint32_t node_id = log_node(s, line->host);
 	struct timeline_entry *e;
 
-	if (phrase == NULL)
+	if (phrase == nullptr)
 		return;
 	e = events_add(s->t, phrase->kind, log_time_ms(line));
 	e->source = s->t->sources;
@@ -284,8 +284,8 @@ static void log_add_entry(struct log_source *s, const struct log_line *line)
 	e->fact = phrase->fact;
 	e->yes = (phrase->use & USE_YES) != 0;
 	e->text = log_keep(line->message);
-	e->host = node_id == 0 ? log_keep(line->host) : NULL;
-	e->resource = values.resource[0] != 0 ? log_keep(values.resource) : NULL;
+	e->host = node_id == 0 ? log_keep(line->host) : nullptr;
+	e->resource = values.resource[0] != 0 ? log_keep(values.resource) : nullptr;
 	log_take_lists(s->t, e);
 }
 
@@ -318,7 +318,7 @@ static void log_name_strangers(const struct log_source *s, const char *path)
 
 	for (const struct timeline_entry *e = s->t->entry + s->first; e < TIMELINE_END(s->t); e++) {
 		if (e->node_id != 0 || e->fact == FACT_BOOT || e->fact == FACT_JOURNAL ||
-		    memmem(named, strlen(named), e->host, strlen(e->host)) != NULL)
+		    memmem(named, strlen(named), e->host, strlen(e->host)) != nullptr)
 			continue;
 		named = text_make("%s%s ", named, e->host);
 		command_warn(
@@ -340,7 +340,7 @@ static const char *log_find_magic(const char *text)
 	for (size_t i = 0; i < ARRAY_SIZE(log_magics); i++)
 		if (strncmp(text, log_magics[i].magic, strlen(log_magics[i].magic)) == 0)
 			return log_magics[i].problem;
-	return NULL;
+	return nullptr;
 }
 
 const char *read_log(struct timeline *t, FILE *f, const char *path)
@@ -348,10 +348,10 @@ const char *read_log(struct timeline *t, FILE *f, const char *path)
 	static const char bom[] = "\xef\xbb\xbf";
 	struct log_source s = log_begin(t, 0);
 	size_t capacity = 0, number = 0, good = 0, bad = 0, first_bad = 0, hostless = 0;
-	const char *problem = NULL;
-	char *text = NULL;
+	const char *problem = nullptr;
+	char *text = nullptr;
 
-	while (problem == NULL && getline(&text, &capacity, f) > 0) {
+	while (problem == nullptr && getline(&text, &capacity, f) > 0) {
 		char *start = text + (strncmp(text, bom, strlen(bom)) == 0 ? strlen(bom) : 0);
 		struct log_line line = { .seconds = 0 };
 
@@ -359,14 +359,14 @@ const char *read_log(struct timeline *t, FILE *f, const char *path)
 			problem = log_find_magic(text);
 		if (log_parse(start, &line)) {
 			good++;
-			hostless += strchr(line.host, '[') != NULL ? 1 : 0;
+			hostless += strchr(line.host, '[') != nullptr ? 1 : 0;
 			log_add_entry(&s, &line);
 		} else if (!log_is_remark(start) && bad++ == 0) {
 			first_bad = number;
 		}
 	}
 	free(text);
-	if (problem != NULL)
+	if (problem != nullptr)
 		return problem;
 	if (good == 0 && bad == 0)
 		return "has no lines of a log";
@@ -382,7 +382,7 @@ const char *read_log(struct timeline *t, FILE *f, const char *path)
 			     path, first_bad, bad);
 	log_finish(&s);
 	log_name_strangers(&s, path);
-	return NULL;
+	return nullptr;
 }
 
 uint64_t read_log_of_node(struct timeline *t, FILE *f, uint32_t node_id)
@@ -390,7 +390,7 @@ uint64_t read_log_of_node(struct timeline *t, FILE *f, uint32_t node_id)
 	struct log_source s = log_begin(t, node_id);
 	uint64_t oldest_ms = 0;
 	size_t capacity = 0;
-	char *text = NULL;
+	char *text = nullptr;
 	ssize_t n;
 
 	/* The last line is incomplete if the journal was cut short. */

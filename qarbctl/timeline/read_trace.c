@@ -155,7 +155,7 @@ static void trace_learn_node(struct trace_source *s, const char *snapshot)
 	const char *field = strstr(snapshot, " node=");
 	uint32_t node_id;
 
-	if (field != NULL && sscanf(field, " node=%" SCNu32, &node_id) == 1)
+	if (field != nullptr && sscanf(field, " node=%" SCNu32, &node_id) == 1)
 		s->node_id = node_id;
 }
 

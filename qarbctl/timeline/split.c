@@ -22,11 +22,11 @@ struct split_course {
 
 static struct split_fate split_follow(const struct timeline *t, const struct timeline_entry *ring)
 {
-	struct split_fate fate = { .vote = NULL };
+	struct split_fate fate = { .vote = nullptr };
 
 	for (const struct timeline_entry *e =
 		     events_seek(t, timeline_earlier(ring->at_ms, TIMELINE_SKEW_MS));
-	     e < TIMELINE_END(t) && fate.vote == NULL && !fate.rebooted; e++) {
+	     e < TIMELINE_END(t) && fate.vote == nullptr && !fate.rebooted; e++) {
 		if (e->fact == FACT_VOTE && e->yes && ring_same(&e->ring, &ring->ring))
 			fate.vote = e;
 		if (e < ring || e->node_id != ring->node_id)
@@ -102,7 +102,7 @@ static bool split_is_at_fault(const struct timeline *t, const struct timeline_en
 {
 	const struct timeline_entry *line = cause_of_silence(t, ring->node_id, ring);
 
-	return line != NULL && line->node_id == ring->node_id && line->peer_id == 0;
+	return line != nullptr && line->node_id == ring->node_id && line->peer_id == 0;
 }
 
 /* returns: 1 if only a holds, -1 if only b holds, else 0. */
@@ -121,8 +121,8 @@ static int split_compare(const struct timeline *t, const struct split_course *c,
 	uint64_t missed = split_first_missed(t, c, ring->lost ^ mirror->lost);
 	int a_lost = __builtin_popcountll(ring->lost), b_lost = __builtin_popcountll(mirror->lost);
 	/* The vote for a ring that has both sides again is for neither of them. */
-	bool a_won = a.vote != NULL && (ring->joined & ring->lost) == 0;
-	bool b_won = b.vote != NULL && (mirror->joined & mirror->lost) == 0;
+	bool a_won = a.vote != nullptr && (ring->joined & ring->lost) == 0;
+	bool b_won = b.vote != nullptr && (mirror->joined & mirror->lost) == 0;
 	const int steps[] = {
 		split_prefer((fenced & ring->lost) != 0, (fenced & mirror->lost) != 0),
 		a_won && b_won ? split_prefer(a.vote < b.vote, b.vote < a.vote)
@@ -156,7 +156,7 @@ static enum timeline_side split_judge_alone(const struct timeline *t, const stru
 	const struct timeline_entry *ring = c->ring;
 	const struct split_fate fate = split_follow(t, ring);
 	bool back_at_once = (ring->joined & ring->lost) != 0;
-	bool beaten = fate.vote == NULL && (fate.inquorate || fate.rebooted);
+	bool beaten = fate.vote == nullptr && (fate.inquorate || fate.rebooted);
 
 	if (split_first_fenced(t, c, ring->lost) != 0 ||
 	    split_is_read(t, ring->silent, ring->at_ms))

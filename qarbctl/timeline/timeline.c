@@ -55,13 +55,13 @@ enum { TIMELINE_WEEK_MS = 7 * 86400 * 1000 };
 static void timeline_read_given(struct timeline *t, FILE *f, const char *path)
 {
 	int first = ungetc(getc(f), f);
-	const char *problem = NULL;
+	const char *problem = nullptr;
 
 	if (first == '#' || (first >= 'a' && first <= 'z'))
 		read_trace(t, f, path);
 	else
 		problem = read_log(t, f, path);
-	if (problem != NULL)
+	if (problem != nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, problem);
 }
 
@@ -71,18 +71,18 @@ static void timeline_read(void *timeline, const char *path)
 	struct timeline *t = timeline;
 	FILE *f = fopen(path, "re");
 
-	if (f != NULL)
+	if (f != nullptr)
 		(void)ungetc(getc(f), f);
-	if (f == NULL && (errno == EACCES || errno == EPERM))
+	if (f == nullptr && (errno == EACCES || errno == EPERM))
 		COMMAND_FAIL(COMMAND_NOT_PERMITTED, "%s: %s", path, strerror(errno));
-	if (f == NULL || ferror(f) != 0)
+	if (f == nullptr || ferror(f) != 0)
 		ctl_require(command_refuse(t->reading_given ? COMMAND_FAILED : COMMAND_DONE,
 					   "%s: %s", path, strerror(errno)));
 	else if (t->reading_given)
 		timeline_read_given(t, f, path);
 	else
 		read_trace(t, f, path);
-	if (f != NULL)
+	if (f != nullptr)
 		(void)fclose(f);
 }
 
@@ -101,7 +101,7 @@ static uint32_t timeline_find_own_id(const struct timeline *t)
  * returns: how far back they are read. */
 static uint64_t timeline_reach_ms(const struct timeline *t, const struct timeline_question *q)
 {
-	uint64_t until_ms = min_u64(q->until_ms, (uint64_t)time(NULL) * 1000U);
+	uint64_t until_ms = min_u64(q->until_ms, (uint64_t)time(nullptr) * 1000U);
 	uint64_t from_ms = timeline_earlier(until_ms, TIMELINE_WEEK_MS);
 
 	if (q->events_only)
@@ -149,7 +149,7 @@ static uint64_t timeline_parse_age(const char *text)
 
 	for (size_t i = 0; i < ARRAY_SIZE(units) && digits != 0 && digits <= 7; i++)
 		if (strcmp(text + digits, units[i].unit) == 0)
-			return strtoull(text, NULL, 10) * units[i].seconds;
+			return strtoull(text, nullptr, 10) * units[i].seconds;
 	return UINT64_MAX;
 }
 
@@ -158,7 +158,7 @@ static uint64_t timeline_parse_time(const char *text)
 {
 	static const char *const forms[] = { "%Y-%m-%d %H:%M:%S", "%Y-%m-%d %H:%M", "%Y-%m-%d",
 					     "%H:%M:%S", "%H:%M" };
-	time_t now = time(NULL);
+	time_t now = time(nullptr);
 	uint64_t age_s = timeline_parse_age(text[0] == '-' ? text + 1 : text);
 
 	if (age_s < (uint64_t)now)
@@ -172,7 +172,7 @@ static uint64_t timeline_parse_time(const char *text)
 		(void)localtime_r(&now, &tm);
 		tm.tm_hour = tm.tm_min = tm.tm_sec = 0;
 		end = strptime(text, forms[i], &tm);
-		if (end == NULL || *end != 0)
+		if (end == nullptr || *end != 0)
 			continue;
 		day = tm.tm_mday;
 		tm.tm_isdst = -1;
@@ -183,12 +183,12 @@ static uint64_t timeline_parse_time(const char *text)
 	return 0;
 }
 
-/* in: text, or NULL.  returns: the time, or `otherwise` without a text. */
+/* in: text, or nullptr.  returns: the time, or `otherwise` without a text. */
 static uint64_t timeline_time_option(const char *option, const char *text, uint64_t otherwise)
 {
-	uint64_t at_ms = text != NULL ? timeline_parse_time(text) : otherwise;
+	uint64_t at_ms = text != nullptr ? timeline_parse_time(text) : otherwise;
 
-	if (text != NULL && at_ms == 0)
+	if (text != nullptr && at_ms == 0)
 		COMMAND_FAIL(COMMAND_USAGE,
 			     "--%s=%s: must be a past time (\"YYYY-MM-DD HH:MM:SS\" or HH:MM), or "
 			     "an age such as 90s, 30min, 2h or 1d",
@@ -215,7 +215,7 @@ static const struct timeline *timeline_prepare(bool history, int argc, char **ar
 {
 	static struct timeline t;
 	bool all_nodes = false;
-	const char *ssh_user = NULL, *config = NULL, *since = NULL, *until = NULL;
+	const char *ssh_user = nullptr, *config = nullptr, *since = nullptr, *until = nullptr;
 	const struct command_option options[] = {
 		{ "all-nodes", 0, .flag = &all_nodes },
 		{ "ssh-user", 0, .text = &ssh_user },
@@ -241,20 +241,20 @@ static const struct timeline *timeline_prepare(bool history, int argc, char **ar
 		argc--;
 		argv++;
 	}
-	q->events_only = !history && since != NULL && q->number == 0;
+	q->events_only = !history && since != nullptr && q->number == 0;
 	q->verbose = q->verbose || !isatty(STDOUT_FILENO);
 	ssh_check_user(ssh_user);
 	free(t.entry);
 	free(t.incident);
 	t = (struct timeline){ .patient = all_nodes, .ssh_user = ssh_user };
 	/* Files and another configuration may describe another cluster. */
-	t.all_nodes = all_nodes || ssh_user != NULL || (argc == 0 && config == NULL);
+	t.all_nodes = all_nodes || ssh_user != nullptr || (argc == 0 && config == nullptr);
 	node_names_read(&t, config);
-	if (config == NULL)
+	if (config == nullptr)
 		node_names_read_cib(&t, FENCES_FIRST_SAVED);
 	if (all_nodes && t.names.nodes.count == 0)
 		COMMAND_FAIL(COMMAND_FAILED, "--all-nodes: %s must have a nodelist",
-			     config != NULL ? config : CTL_CONFIG);
+			     config != nullptr ? config : CTL_CONFIG);
 	timeline_read_all(&t, q, argc, argv);
 	find_incidents(&t);
 	return &t;

@@ -10,8 +10,8 @@
 
 static const char *const timing_bounds[] = { TIMES_BOUNDS(ROW_WORD) };
 
-__attribute__((format(printf, 3, 4))) static void print_time(const char *name, uint64_t ms,
-							     const char *why, ...)
+[[gnu::format(printf, 3, 4)]]
+static void print_time(const char *name, uint64_t ms, const char *why, ...)
 {
 	va_list ap;
 
@@ -115,7 +115,7 @@ static void print_values(const struct policy *p)
 
 static bool is_lengthened(const struct timing_view *v)
 {
-	return v->live != NULL && status_slow_beat_ms(v->live) != 0;
+	return v->live != nullptr && status_slow_beat_ms(v->live) != 0;
 }
 
 static void print_pace(const struct timing_view *v)
@@ -249,7 +249,7 @@ static void print_outlook(const struct timing_view *v)
 	print_time("failover", v->suggested.failover_ms,
 		   "from the loss of power of a node to the vote of the survivors");
 	print_tolerance(v, &v->suggestion.policy);
-	if (v->profile != NULL && v->profile->fast)
+	if (v->profile != nullptr && v->profile->fast)
 		(void)puts(TIMING_DELAY_ADVICE);
 }
 
@@ -265,7 +265,7 @@ static void print_meaning(const struct timing_view *v)
 		   "settle_ms + interval_ms, if no node is dead; while the arbiter answers, "
 		   "corosync waits for %" PRIu64 " ms%s",
 		   decision_limit_ms(p),
-		   v->live == NULL && decision_limit_ms(p) < STRETCH_MS
+		   v->live == nullptr && decision_limit_ms(p) < STRETCH_MS
 			   ? ", or up to 30 s if Pacemaker fences first"
 			   : "");
 	print_advance(a);
@@ -385,7 +385,7 @@ void timing_print(const struct timing_view *v)
 		return;
 	}
 	print_corosync(&v->policy);
-	if (v->live != NULL && v->live->arb.peer_client == CLIENT_STOCK) {
+	if (v->live != nullptr && v->live->arb.peer_client == CLIENT_STOCK) {
 		(void)printf(
 			"the other node runs corosync-qdevice, so the pair has the times of that "
 			"program\n");
@@ -396,7 +396,7 @@ void timing_print(const struct timing_view *v)
 	} else {
 		print_values(&v->policy);
 		print_pace(v);
-		if (v->live != NULL)
+		if (v->live != nullptr)
 			print_live_takeover(v);
 		print_meaning(v);
 	}
@@ -406,7 +406,7 @@ void timing_print(const struct timing_view *v)
 static void emit_live(struct emit *e, const struct timing_view *v)
 {
 	field_open(e, FIELD_LIST, "nodes", "The running daemon's view of the nodes.");
-	for (uint32_t i = 0; v->live != NULL && i < v->live->arb.arbiter_count; i++) {
+	for (uint32_t i = 0; v->live != nullptr && i < v->live->arb.arbiter_count; i++) {
 		for (uint32_t k = 0; k < NODES_MAX; k++) {
 			const struct peer_status *p = &v->live->arb.disk[i].peer[k];
 
@@ -458,7 +458,8 @@ void timing_emit(const struct timing_view *v, enum command_form form)
 
 	field_begin(&e, form, "timing");
 	FIELD(&e, "source", v->source, "Where the times come from, as free text.");
-	FIELD(&e, "running", (bool)(v->live != NULL), "Whether a running daemon uses these times.");
+	FIELD(&e, "running", (bool)(v->live != nullptr),
+	      "Whether a running daemon uses these times.");
 	FIELD(&e, "x_ms_max", v->advance.takeover_ms, "Longest takeover time of a live node.");
 	FIELD(&e, "worst_decision_ms", worst_decision_ms(p),
 	      "Longest time for a decision if no node is dead. With a qnetd, what its answer may "

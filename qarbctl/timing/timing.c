@@ -38,13 +38,13 @@ static const struct profile profiles[] = {
 
 const struct profile *timing_profile(const char *name)
 {
-	for (size_t i = 0; name != NULL && i < ARRAY_SIZE(profiles); i++)
+	for (size_t i = 0; name != nullptr && i < ARRAY_SIZE(profiles); i++)
 		if (strcmp(name, profiles[i].name) == 0)
 			return &profiles[i];
-	if (name != NULL)
+	if (name != nullptr)
 		COMMAND_FAIL(COMMAND_USAGE, "--profile=%s: must be one of %s", name,
 			     strchr(PROFILE_OPTION, '=') + 1);
-	return NULL;
+	return nullptr;
 }
 
 /* in: v->policy, source, live, suggest, round_trip_ms.  out: the rest. */
@@ -53,7 +53,7 @@ static void timing_view_complete(struct timing_view *v)
 	uint64_t takeover_ms = timing_own_takeover_ms(&v->policy);
 	struct policy *s = &v->suggestion.policy, wanted = v->policy;
 
-	for (uint32_t i = 0; v->live != NULL && i < v->live->arb.arbiter_count; i++) {
+	for (uint32_t i = 0; v->live != nullptr && i < v->live->arb.arbiter_count; i++) {
 		for (uint32_t k = 0; k < NODES_MAX; k++) {
 			const struct peer_status *p = &v->live->arb.disk[i].peer[k];
 
@@ -65,11 +65,11 @@ static void timing_view_complete(struct timing_view *v)
 				takeover_ms = max_u64(takeover_ms, p->takeover_ms);
 		}
 	}
-	if (v->live != NULL && status_slow_beat_ms(v->live) != 0)
+	if (v->live != nullptr && status_slow_beat_ms(v->live) != 0)
 		v->outlook.beat_ms_max = status_slow_beat_ms(v->live);
 	if (v->round_trip_ms != 0)
 		v->outlook.beat_ms_max = (uint32_t)v->round_trip_ms;
-	if (v->profile != NULL)
+	if (v->profile != nullptr)
 		wanted.dead_ms = v->profile->dead_ms;
 	(v->round_trip_ms != 0 ? times_suggest_line
 			       : times_suggest)(&wanted, v->outlook.beat_ms_max, &v->suggestion);
@@ -87,15 +87,15 @@ static void timing_view_complete(struct timing_view *v)
 		timing_qnetd_complete(v);
 }
 
-/* Set a key, or remove it if value is NULL. The reasons name the change. */
+/* Set a key, or remove it if value is nullptr. The reasons name the change. */
 static void timing_put(struct conf *f, const char *key, const char *value)
 {
 	const char *old = config_find(&f->items, key);
 
-	if (value == NULL && old != NULL) {
+	if (value == nullptr && old != nullptr) {
 		config_problem(&f->reasons, "%s is removed, so that its default applies.", key);
 		conf_remove(f, key);
-	} else if (value != NULL && (old == NULL || strcmp(old, value) != 0)) {
+	} else if (value != nullptr && (old == nullptr || strcmp(old, value) != 0)) {
 		config_problem(&f->reasons, "%s becomes %s.", key, value);
 		conf_set(f, key, value);
 	}
@@ -104,7 +104,7 @@ static void timing_put(struct conf *f, const char *key, const char *value)
 /* In a larger cluster, a partial cut can end worse than with the default times. */
 static void timing_require_pair(const struct profile *profile, uint32_t node_count)
 {
-	if (profile != NULL && profile->end_consensus != NULL && node_count > 2)
+	if (profile != nullptr && profile->end_consensus != nullptr && node_count > 2)
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     "the profile %s is for two nodes, and the node list has %u: choose "
 			     "fast or default",
@@ -118,31 +118,33 @@ static void timing_set_totem(struct conf *f, struct timing_view *v)
 	static struct config_problems ignored;
 	static struct config c;
 	const char *old = config_find(&f->items, "totem.token");
-	bool changes = v->token_ms != 0 && (old == NULL || strtoul(old, NULL, 10) != v->token_ms);
+	bool changes = v->token_ms != 0 &&
+		       (old == nullptr || strtoul(old, nullptr, 10) != v->token_ms);
 
-	(void)!config_parse(&f->items, &c, &ignored);
+	(void)config_parse(&f->items, &c, &ignored);
 	timing_require_pair(v->profile, c.nodes.count);
-	if (v->profile != NULL && v->profile->end_consensus != NULL && !policy_has_slots(&c.policy))
+	if (v->profile != nullptr && v->profile->end_consensus != nullptr &&
+	    !policy_has_slots(&c.policy))
 		COMMAND_FAIL(COMMAND_UNSAFE, "the profile %s cannot be used: " NEEDS_WITNESS,
 			     v->profile->name);
-	if (v->profile != NULL && v->profile->end_consensus != NULL && !c.policy.poll_ahead)
+	if (v->profile != nullptr && v->profile->end_consensus != nullptr && !c.policy.poll_ahead)
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     "the profile %s needs the decision ahead: remove poll_ahead from "
 			     "corosync.conf, or choose another profile",
 			     v->profile->name);
-	if (v->profile != NULL && v->profile->end_consensus != NULL)
+	if (v->profile != nullptr && v->profile->end_consensus != nullptr)
 		rest_key_switch_off(f,
 				    "with this profile, it would shorten the pause that a node may "
 				    "make");
-	if (v->profile != NULL && v->token_ms == 0)
+	if (v->profile != nullptr && v->token_ms == 0)
 		v->token_ms = v->profile->token_ms;
 	if (v->token_ms != 0)
 		conf_set_number(f, "totem.token", (uint32_t)v->token_ms);
-	if (v->profile != NULL) {
+	if (v->profile != nullptr) {
 		timing_put(f, "totem.consensus", v->profile->consensus);
 		timing_put(f, QARB "end_consensus", v->profile->end_consensus);
 	} else if (changes && !c.policy.end_consensus) {
-		timing_put(f, "totem.consensus", NULL);
+		timing_put(f, "totem.consensus", nullptr);
 	}
 }
 
@@ -182,7 +184,7 @@ void timing_write(struct conf *f, struct timing_view *v)
 		conf_set_number(f, QARB "dead_ms", p->dead_ms);
 	else
 		conf_remove(f, QARB "dead_ms");
-	if (v->profile != NULL && v->profile->fast)
+	if (v->profile != nullptr && v->profile->fast)
 		config_problem(&f->notes, TIMING_DELAY_ADVICE);
 }
 
@@ -209,10 +211,10 @@ int timing_main(int argc, char **argv)
 {
 	struct timing_view v = { .suggest = false };
 	static struct conf f;
-	struct change_options o = { 0 };
+	struct change_options o = {};
 	bool apply = false;
 	enum command_form form = FORM_TEXT;
-	const char *config = NULL, *profile = NULL;
+	const char *config = nullptr, *profile = nullptr;
 	const struct command_option options[] = {
 		{ "suggest", 's', .flag = &v.suggest },
 		{ "apply", 0, .flag = &apply },
@@ -225,14 +227,14 @@ int timing_main(int argc, char **argv)
 		{ "output-as", 'o', .form = &form, .allowed = "text, xml or json" },
 		{ 0 },
 	};
-	const struct command_line line = { "timing", timing_help, options, 0, 0, NULL };
+	const struct command_line line = { "timing", timing_help, options, 0, 0, nullptr };
 
 	ctl_parse(&line, &argc, &argv);
 	lacks.count = 0;
 	v.profile = timing_profile(profile);
-	v.suggest = v.suggest || apply || profile != NULL || v.token_ms != 0 ||
+	v.suggest = v.suggest || apply || profile != nullptr || v.token_ms != 0 ||
 		    v.round_trip_ms != 0;
-	if (apply ? config != NULL || form != FORM_TEXT : change_options_given(&o))
+	if (apply ? config != nullptr || form != FORM_TEXT : change_options_given(&o))
 		return command_refuse(COMMAND_USAGE, "--apply excludes --config and --output-as, "
 						     "and the options of a change need it");
 	if (apply) {
@@ -241,12 +243,13 @@ int timing_main(int argc, char **argv)
 		bucket_times_fit(&f, &o, STORE_ALL_BUCKETS);
 		return change_apply(&o, &f);
 	}
-	if (config != NULL || v.token_ms != 0 || v.profile != NULL || !timing_from_daemon(&v)) {
+	if (config != nullptr || v.token_ms != 0 || v.profile != nullptr ||
+	    !timing_from_daemon(&v)) {
 		conf_load(&f, config);
 		timing_set_totem(&f, &v);
 		timing_from_file(&f, &v);
-		v.source = config != NULL ? config : CTL_CONFIG;
-		if (config == NULL && v.token_ms == 0 &&
+		v.source = config != nullptr ? config : CTL_CONFIG;
+		if (config == nullptr && v.token_ms == 0 &&
 		    totem_ask(&v.policy.token_ms, &v.policy.consensus_ms) == RC_OK)
 			v.source = CTL_CONFIG ", and totem's times from corosync";
 	}
@@ -255,7 +258,7 @@ int timing_main(int argc, char **argv)
 		corosync_conf_show(stdout, "note: ", &f.reasons);
 		timing_print(&v);
 		/* Only root can read the saved CIB, and another file may be for another cluster. */
-		if (config == NULL && geteuid() == 0)
+		if (config == nullptr && geteuid() == 0)
 			end_consensus_warn_of_fencing(&v.policy, &lacks);
 		corosync_conf_show(stdout, "warning: ", &lacks);
 	} else {

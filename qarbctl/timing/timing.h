@@ -11,7 +11,7 @@
 struct profile {
 	const char *name;
 	uint32_t token_ms;
-	const char *consensus, *end_consensus; /* NULL: the key is removed */
+	const char *consensus, *end_consensus; /* nullptr: the key is removed */
 	uint32_t dead_ms;		       /* 0: it follows the token */
 	bool fast; /* Pacemaker's sleep of a second is a large part of the failover */
 };
@@ -23,17 +23,17 @@ struct profile {
 #define TIMING_RESULTS "results; fencing and the start of the services come on top of a failover"
 
 #define PROFILE_OPTION "--profile=default|fast|fast-patient|cloud"
-/* in: name, the value of --profile, or NULL.  returns: its row, or NULL. */
+/* in: name, the value of --profile, or nullptr.  returns: its row, or nullptr. */
 const struct profile *timing_profile(const char *name);
 
 /* What `qarbctl timing` shows, as text and as XML or JSON. */
 struct timing_view {
 	struct policy policy;
 	const char *source;	       /* where the policy comes from */
-	const struct ipc_status *live; /* of the running daemon; NULL for a file */
+	const struct ipc_status *live; /* of the running daemon; nullptr for a file */
 	struct times_advance advance;  /* with the longest takeover time of a live node */
 	struct expected_times outlook;
-	const struct profile *profile; /* of --profile, or NULL */
+	const struct profile *profile; /* of --profile, or nullptr */
 	bool suggest;		       /* --suggest was given */
 	uint64_t token_ms;	       /* of --token, or 0 */
 	uint64_t round_trip_ms;	       /* of --round-trip, or 0 */

@@ -16,7 +16,7 @@ static void arbhook_start(struct arbhook *h, uint32_t i)
 {
 	struct check_config program = { .name = "on_arbiter", .timeout_ms = h->timeout_ms };
 	char env[6][NAME_SIZE + 16];
-	const char *const more[] = { env[0], env[1], env[2], env[3], env[4], env[5], NULL };
+	const char *const more[] = { env[0], env[1], env[2], env[3], env[4], env[5], nullptr };
 	uint32_t n = 0;
 
 	for (uint32_t k = 0; k < h->config.policy.arbiter_count; k++)

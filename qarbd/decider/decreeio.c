@@ -21,7 +21,7 @@ void decreeio_open(struct decreeio *io, struct shm *m, const char *path)
 bool decreeio_past(const struct decreeio *io, struct event *e)
 {
 	*e = (struct event){ .type = EVENT_DECREE };
-	return io->file != NULL && LATEST_GET(&io->file->scope, &e->u.decree) != 0 &&
+	return io->file != nullptr && LATEST_GET(&io->file->scope, &e->u.decree) != 0 &&
 	       !ring_none(&e->u.decree.ring);
 }
 
@@ -45,7 +45,7 @@ void decreeio_put(struct decreeio *io, const struct decree *d)
 		return;
 	io->has_put = true;
 	io->put = (struct shm_decree){ d->scope.ring, d->extra_votes };
-	if (io->file != NULL)
+	if (io->file != nullptr)
 		LATEST_PUT(&io->file->scope, &d->scope);
 	LATEST_PUT(&io->m->decree, &io->put);
 	shm_wake(io->m, PROC_CLUSTER);

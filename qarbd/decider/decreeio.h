@@ -11,7 +11,7 @@
 
 struct decreeio {
 	struct shm *m;
-	struct decreeio_file *file; /* NULL if it could not be mapped */
+	struct decreeio_file *file; /* nullptr if it could not be mapped */
 	bool has_put;
 	struct shm_decree put;
 	uint64_t heard_count;

@@ -219,7 +219,7 @@ static bool diskio_end_read(struct diskio *p, struct event *e)
 	diskio_io_event(p, e, EVENT_READ_DONE, p->read.token, io);
 	e->u.io.start_ms = p->read_start_ms;
 	e->u.io.mask = p->read_mask;
-	e->u.io.slots = io->rc == RC_OK ? p->slots : NULL;
+	e->u.io.slots = io->rc == RC_OK ? p->slots : nullptr;
 	p->read.active = false;
 	return true;
 }

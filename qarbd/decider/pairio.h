@@ -11,7 +11,7 @@
 /* Zero it, and call pairio_open(). */
 struct pairio {
 	struct shm *m;
-	struct pairio_file *file; /* what outlasts this process and the daemon; may be NULL */
+	struct pairio_file *file; /* what outlasts this process and the daemon; may be nullptr */
 	struct pair_votequorum votequorum; /* as last passed on */
 	bool has_ordered;		   /* in this step */
 	uint64_t broken;		   /* the connection of which an order was lost */

@@ -17,7 +17,7 @@ void *runfile_map(const char *path, size_t size, uint64_t layout)
 	uint64_t *mapping = MAP_FAILED;
 
 	if (error == 0)
-		mapping = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+		mapping = mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
 	if (mapping == MAP_FAILED) {
 		log_warning("%s: %s; if qarbd restarts while this node is alone, it loses the vote",
 			    path, strerror(error != 0 ? error : errno));
@@ -30,5 +30,5 @@ void *runfile_map(const char *path, size_t size, uint64_t layout)
 	}
 	if (fd >= 0)
 		(void)close(fd);
-	return mapping != MAP_FAILED ? mapping : NULL;
+	return mapping != MAP_FAILED ? mapping : nullptr;
 }

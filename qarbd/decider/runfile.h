@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 /* This may block, but a write to the mapping does not. The file begins with `layout`. One that has
- * another number is emptied.  returns: NULL after a failure, which is logged. */
+ * another number is emptied.  returns: nullptr after a failure, which is logged. */
 void *runfile_map(const char *path, size_t size, uint64_t layout);
 
 #endif

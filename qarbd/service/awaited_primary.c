@@ -31,7 +31,7 @@ static void record_peer(const struct members *pair, uint32_t own_id)
 	(void)snprintf(wanted, sizeof(wanted), "%u", pair->node_id[pair->node_id[0] == own_id]);
 	if (statefile_read(STATE_DIR, AWAITED_PRIMARY_FILE, recorded, sizeof(recorded)) != RC_OK ||
 	    strcmp(recorded, wanted) != 0)
-		(void)!statefile_write(STATE_DIR, AWAITED_PRIMARY_FILE, wanted);
+		(void)statefile_write(STATE_DIR, AWAITED_PRIMARY_FILE, wanted);
 }
 
 void awaited_primary_follow(const struct shm *m)

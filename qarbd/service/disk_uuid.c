@@ -23,7 +23,7 @@ void disk_uuid_follow(struct disk_uuid *r, struct shm *m, const struct config *c
 		if (label[0] == 0 || clock_now_ms() < r->again_ms ||
 		    !LATEST_TAKE(&m->diskio[i].disk, r->count[i], &disk) || !disk.open)
 			continue;
-		before = blkdev_recall(NULL, label, config->cluster_name);
+		before = blkdev_recall(nullptr, label, config->cluster_name);
 		same = before.used && memcmp(before.uuid, disk.facts.uuid, UUID_SIZE) == 0;
 		if (same && strcmp(before.device, disk.path) == 0)
 			continue;
@@ -31,7 +31,7 @@ void disk_uuid_follow(struct disk_uuid *r, struct shm *m, const struct config *c
 			log_notice("arbiter=%s label=%s: this node switches to the new disk with "
 				   "this label, which another node already uses",
 				   config->arbiter[i].name, label);
-		if (blkdev_remember(NULL, label, config->cluster_name, disk.facts.uuid,
+		if (blkdev_remember(nullptr, label, config->cluster_name, disk.facts.uuid,
 				    disk.path) == RC_OK ||
 		    same)
 			continue;

@@ -33,7 +33,8 @@ enum {
 
 static struct {
 	struct shm *m;
-	FILE *file; /* NULL: the lines are dropped until one comes that a replay can begin with */
+	FILE *file; /* nullptr: the lines are dropped until one comes that a replay can begin with
+		     */
 	char path[PATH_MAX];
 	uint32_t number; /* in the name of the newest file */
 	bool failed;	 /* the failure was logged */
@@ -78,7 +79,7 @@ static int flight_recorder_copy(const char *live, bool flush)
 static bool flight_recorder_prune(void)
 {
 	uint64_t total = 0;
-	struct stat st = { 0 };
+	struct stat st = {};
 	glob_t files;
 	bool removed;
 
@@ -88,7 +89,7 @@ static bool flight_recorder_prune(void)
 		if (stat(files.gl_pathv[i], &st) == 0)
 			total += max_u64((uint64_t)st.st_size, RECORDER_SAVED_MIN);
 	removed = total > RECORDER_SAVED_MAX &&
-		  unlink(files.gl_pathv[st.st_mtime < time(NULL) - RECORDER_RECENT_S
+		  unlink(files.gl_pathv[st.st_mtime < time(nullptr) - RECORDER_RECENT_S
 						? 0
 						: files.gl_pathc / 2]) == 0;
 	globfree(&files);
@@ -123,7 +124,7 @@ static void *run_saver(void *shm)
 
 		shm_wait(&p, 1, before != 0 ? clock_now_ms() + RECORDER_RETRY_MS : UINT64_MAX);
 		if (atomic_load(&m->ending) != 0)
-			return NULL;
+			return nullptr;
 		asked = recorder.saves_asked;
 		error = flight_recorder_save(true);
 		if (error == 0)
@@ -146,9 +147,9 @@ static void ask_to_save(void)
 
 static void close_file(void)
 {
-	if (recorder.file != NULL)
+	if (recorder.file != nullptr)
 		(void)fclose(recorder.file);
-	recorder.file = NULL;
+	recorder.file = nullptr;
 }
 
 static void flight_recorder_fail(const char *what)
@@ -179,7 +180,7 @@ static void begin_file(void)
 	recorder.size = recorder.day_ms = 0;
 	recorder.wanted = false;
 	recorder.file = fopen(flight_recorder_name(++recorder.number), "we");
-	if (recorder.file == NULL)
+	if (recorder.file == nullptr)
 		flight_recorder_fail(recorder.path);
 }
 
@@ -190,11 +191,10 @@ static void want_snapshot(void)
 	shm_wake(recorder.m, PROC_DECIDER);
 }
 
-static void note_number(void *unused, const char *path)
+static void note_number(void *, const char *path)
 {
 	uint32_t number;
 
-	(void)unused;
 	if (sscanf(basename(path), "trace-%u", &number) == 1)
 		recorder.number = max_u32(recorder.number, number);
 }
@@ -202,7 +202,7 @@ static void note_number(void *unused, const char *path)
 void flight_recorder_open(struct shm *m)
 {
 	recorder.m = m;
-	tracefile_visit(note_number, NULL);
+	tracefile_visit(note_number, nullptr);
 	/* A process that crashed has not saved its files. */
 	if (access(flight_recorder_name(recorder.number), F_OK) == 0)
 		ask_to_save();
@@ -228,9 +228,9 @@ static void flight_recorder_line(const char *line, uint32_t length)
 {
 	bool head = strncmp(line, "begin ", 6) == 0 || strncmp(line, "snapshot ", 9) == 0;
 
-	if (head && (recorder.file == NULL || recorder.size >= RECORDER_SIZE_MAX))
+	if (head && (recorder.file == nullptr || recorder.size >= RECORDER_SIZE_MAX))
 		begin_file();
-	if (recorder.file == NULL)
+	if (recorder.file == nullptr)
 		return;
 	write_day();
 	recorder.size += length;
@@ -244,19 +244,19 @@ void flight_recorder_take(void)
 	uint32_t length;
 	bool event;
 
-	if (recorder.m == NULL)
+	if (recorder.m == nullptr)
 		return;
 	event = atomic_exchange(&recorder.m->trace_event, false);
 	while ((length = queue_take(&recorder.m->trace.queue, line, sizeof(line))) != 0)
 		flight_recorder_line(line, length);
-	if (recorder.file != NULL && fflush(recorder.file) != 0)
+	if (recorder.file != nullptr && fflush(recorder.file) != 0)
 		flight_recorder_fail("write");
-	if (recorder.file != NULL && recorder.failed) {
+	if (recorder.file != nullptr && recorder.failed) {
 		log_info("flight recorder: recording again");
 		recorder.failed = false;
 	}
-	if (recorder.file != NULL ? recorder.size >= RECORDER_SIZE_MAX && !recorder.wanted
-				  : recorder.failed && clock_now_ms() >= recorder.retry_ms) {
+	if (recorder.file != nullptr ? recorder.size >= RECORDER_SIZE_MAX && !recorder.wanted
+				     : recorder.failed && clock_now_ms() >= recorder.retry_ms) {
 		recorder.retry_ms = clock_now_ms() + RECORDER_RETRY_MS;
 		want_snapshot();
 	}
@@ -275,15 +275,15 @@ enum rc flight_recorder_flush(char *path, size_t size)
 {
 	flight_recorder_take();
 	(void)snprintf(path, size, "%s",
-		       recorder.file != NULL ? recorder.path : "nothing is recorded yet");
-	return recorder.file != NULL ? RC_OK : RC_AGAIN;
+		       recorder.file != nullptr ? recorder.path : "nothing is recorded yet");
+	return recorder.file != nullptr ? RC_OK : RC_AGAIN;
 }
 
 void flight_recorder_close(void)
 {
 	flight_recorder_take();
 	/* Do not wait for the disk: a sole holder keeps its vote only if it restarts quickly. */
-	if (recorder.file != NULL)
+	if (recorder.file != nullptr)
 		(void)flight_recorder_save(false);
 	close_file();
 }

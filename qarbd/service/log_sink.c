@@ -24,7 +24,7 @@ bool log_sink_is_journal(int fd, const char *stream)
 	uint64_t inode;
 	char more;
 
-	return stream != NULL && fstat(fd, &st) == 0 &&
+	return stream != nullptr && fstat(fd, &st) == 0 &&
 	       sscanf(stream, "%" SCNu64 ":%" SCNu64 "%c", &device, &inode, &more) == 2 &&
 	       st.st_dev == device && st.st_ino == inode;
 }
@@ -56,7 +56,7 @@ static void log_sink_clean_blackboxes(void)
 	glob_t files;
 	int pid;
 
-	if (glob("/dev/shm/qb-qarbd-*-blackbox*", GLOB_NOSORT, NULL, &files) != 0)
+	if (glob("/dev/shm/qb-qarbd-*-blackbox*", GLOB_NOSORT, nullptr, &files) != 0)
 		return;
 	for (size_t i = 0; i < files.gl_pathc; i++)
 		if (sscanf(files.gl_pathv[i], "/dev/shm/qb-qarbd-%d", &pid) == 1 &&
@@ -90,7 +90,7 @@ void log_sink_write(enum log_level level, const char *text)
 {
 	uint8_t priority = (uint8_t)(LOG_CRIT + level);
 
-	_Static_assert(LOG_CRIT + LEVEL_DEBUG == LOG_DEBUG, "the levels are those of syslog");
+	static_assert(LOG_CRIT + LEVEL_DEBUG == LOG_DEBUG, "the levels are those of syslog");
 	qb_log(priority, "%s%s", notify_prefix(priority), text);
 }
 

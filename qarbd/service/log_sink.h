@@ -3,12 +3,10 @@
 #ifndef QARBD_SERVICE_LOG_SINK_H
 #define QARBD_SERVICE_LOG_SINK_H
 
-#include <stdbool.h>
-
 #include "qarbd/shared/log.h"
 
 /* Is fd connected to systemd's journal? Then writing to it would duplicate the syslog lines.
- * in: stream, the environment variable JOURNAL_STREAM, or NULL. */
+ * in: stream, the environment variable JOURNAL_STREAM, or nullptr. */
 bool log_sink_is_journal(int fd, const char *stream);
 /* in: foreground, also log to standard error; debug, also log libqb's own messages. */
 void log_sink_open(bool foreground, bool debug);

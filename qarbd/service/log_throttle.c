@@ -10,18 +10,18 @@ static struct log_throttle_kind *log_throttle_find(struct log_throttle *t, uint3
 						   uint32_t key, const char *name, uint64_t now_ms)
 {
 	struct log_throttle_kind *kind = t->arbiter[arbiter_index].kind;
-	struct log_throttle_kind *free_kind = NULL;
+	struct log_throttle_kind *free_kind = nullptr;
 
 	for (uint32_t i = 0; i < THROTTLE_KINDS_MAX; i++) {
 		struct log_throttle_kind *k = &kind[i];
 
 		if (k->key == key)
 			return k;
-		if (free_kind == NULL &&
+		if (free_kind == nullptr &&
 		    (k->key == 0 || (k->held == 0 && now_ms >= k->shown_ms + THROTTLE_MS)))
 			free_kind = k;
 	}
-	if (free_kind == NULL)
+	if (free_kind == nullptr)
 		return &kind[THROTTLE_KINDS_MAX - 1];
 	memset(free_kind, 0, sizeof(*free_kind));
 	free_kind->key = key;

@@ -6,7 +6,6 @@
 #ifndef QARBD_SERVICE_LOG_THROTTLE_H
 #define QARBD_SERVICE_LOG_THROTTLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

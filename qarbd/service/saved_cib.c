@@ -35,7 +35,7 @@ static bool is_same_file(const struct stat *a, const struct stat *b)
 
 static void saved_cib_update(struct saved_cib *w)
 {
-	struct stat file = { 0 };
+	struct stat file = {};
 
 	/* The saved CIB stays behind when Pacemaker is removed. */
 	if (access("/usr/sbin/pacemakerd", F_OK) != 0 &&
@@ -50,7 +50,7 @@ static void saved_cib_update(struct saved_cib *w)
 	w->result = fences_first_decide(FENCES_FIRST_SAVED);
 	/* A disk of sbd may hang, so it is tried again only at such rare moments. */
 	if (w->sbd.watchdog_s == 0)
-		w->sbd_pid = (struct stat){ 0 };
+		w->sbd_pid = (struct stat){};
 }
 
 /* sbd reads its settings only when it starts. At a shutdown it may end before qarbd, and that must
@@ -61,10 +61,10 @@ static void update_sbd(struct saved_cib *w)
 
 	if (stat(SBD_PID_FILE, &pid) != 0) {
 		if (!sbd_is_enabled())
-			w->sbd = (struct sbd_times){ 0 };
+			w->sbd = (struct sbd_times){};
 	} else if (!w->result.fences_first && !is_same_file(&pid, &w->sbd_pid)) {
 		w->sbd_pid = pid;
-		w->sbd = sbd_read_times(NULL);
+		w->sbd = sbd_read_times(nullptr);
 	}
 }
 
@@ -80,7 +80,7 @@ static void publish_sbd(const struct saved_cib *w, struct shm *m)
 static void *saved_cib_run(void *user)
 {
 	struct shm *m = user;
-	struct saved_cib w = { 0 };
+	struct saved_cib w = {};
 
 	for (;;) {
 		saved_cib_update(&w);
@@ -94,9 +94,9 @@ static void *saved_cib_run(void *user)
 		publish_sbd(&w, m);
 		LATEST_PUT(&m->fences_first_reason, &w.result);
 		awaited_primary_follow(m);
-		(void)poll(NULL, 0, SAVED_CIB_INTERVAL_MS);
+		(void)poll(nullptr, 0, SAVED_CIB_INTERVAL_MS);
 	}
-	return NULL;
+	return nullptr;
 }
 
 enum rc saved_cib_start(struct shm *m)
@@ -106,6 +106,6 @@ enum rc saved_cib_start(struct shm *m)
 	if (!proc_start_thread(saved_cib_run, m, SAVED_CIB_STACK_SIZE))
 		return RC_AGAIN;
 	while (LATEST_COUNT(&m->fences_first_reason) == 0 && clock_now_ms() < until_ms)
-		(void)poll(NULL, 0, 1);
+		(void)poll(nullptr, 0, 1);
 	return RC_OK;
 }

@@ -91,7 +91,7 @@ static void service_set_timer(struct control_socket *s)
 static void service_write_line(struct control_socket *s, uint32_t source, struct log_record *r)
 {
 	uint32_t arbiter = THROTTLE_OF_NONE;
-	const char *counter = NULL; /* set if a lasting failure can repeat this line */
+	const char *counter = nullptr; /* set if a lasting failure can repeat this line */
 	char name[THROTTLE_NAME_SIZE];
 
 	r->text[sizeof(r->text) - 1] = 0;
@@ -101,12 +101,13 @@ static void service_write_line(struct control_socket *s, uint32_t source, struct
 	} else if (!s->m->debug && source == PROC_CHECKS && !r->change) {
 		counter = "check-lines";
 	} else if (source == PROC_SUPERVISOR && sscanf(r->text, "process=%14s", name) == 1) {
-		counter = strcat(name, strstr(r->text, " hangs ") != NULL ? "-hangs" : "-restarts");
+		counter = strcat(name,
+				 strstr(r->text, " hangs ") != nullptr ? "-hangs" : "-restarts");
 	} else if (r->failed_start) {
 		counter = "failed-starts";
 	}
-	if (counter == NULL || log_throttle_take(&s->m->logged.throttle, arbiter,
-						 log_throttle_key(r->text), counter, r->now_ms))
+	if (counter == nullptr || log_throttle_take(&s->m->logged.throttle, arbiter,
+						    log_throttle_key(r->text), counter, r->now_ms))
 		log_sink_write((enum log_level)r->level, r->text);
 	else if (r->level <= LEVEL_ERR)
 		s->m->logged.error_counted[arbiter] = true;
@@ -132,7 +133,7 @@ static void service_note_use(struct control_socket *s, uint32_t arbiter)
 	struct shm_disk disk;
 
 	if (LATEST_GET(&s->m->diskio[arbiter].disk, &disk) != 0)
-		(void)!blkdev_note_use(arbiter, s->config.cluster_name, disk.facts.uuid);
+		(void)blkdev_note_use(arbiter, s->config.cluster_name, disk.facts.uuid);
 }
 
 static void service_write_log_event(struct control_socket *s, const struct log_event_record *r)
@@ -179,11 +180,10 @@ static void service_write_log(struct control_socket *s)
 	service_write_counts(s, false);
 }
 
-static int32_t service_on_wake(int32_t fd, int32_t revents, void *user)
+static int32_t service_on_wake(int32_t fd, int32_t, void *user)
 {
 	struct control_socket *s = user;
 
-	(void)revents;
 	shm_drain(fd);
 	service_write_log(s);
 	flight_recorder_take();
@@ -203,7 +203,7 @@ static bool service_start(struct control_socket *s)
 	struct shm *m = s->m;
 
 	s->loop = qb_loop_create();
-	if (s->loop == NULL) {
+	if (s->loop == nullptr) {
 		log_failed_start("cannot start qarbd-service: no event loop: %s", strerror(errno));
 		return false;
 	}

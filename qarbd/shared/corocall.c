@@ -9,14 +9,14 @@ enum { COROCALL_CALLS = 32 }; /* more than the daemon uses */
 /* returns: whether the result differs from the previous result of the same function. */
 static bool corocall_changed(const char *call, unsigned int error)
 {
-	static _Thread_local struct {
+	static thread_local struct {
 		const char *call;
 		unsigned int error;
 	} last[COROCALL_CALLS];
 	size_t i = 0;
 	bool changed;
 
-	while (i + 1 < COROCALL_CALLS && last[i].call != NULL && strcmp(last[i].call, call) != 0)
+	while (i + 1 < COROCALL_CALLS && last[i].call != nullptr && strcmp(last[i].call, call) != 0)
 		i++;
 	changed = last[i].error != error;
 	last[i].call = call;

@@ -8,7 +8,7 @@
 #include "sys/clock.h"
 
 static struct shm *log_shm;
-static _Thread_local uint32_t log_source = PROC_SOURCES;
+static thread_local uint32_t log_source = PROC_SOURCES;
 static uint32_t log_source_process;
 
 void log_init(struct shm *m, uint32_t source)
@@ -28,15 +28,15 @@ static bool can_wait_for_service(uint32_t source)
 	return source != PROC_SERVICE && source != PROC_SUPERVISOR;
 }
 
-__attribute__((format(printf, 2, 0))) static void log_put(struct log_record r, const char *format,
-							  va_list ap)
+[[gnu::format(printf, 2, 0)]]
+static void log_put(struct log_record r, const char *format, va_list ap)
 {
 	uint32_t source = log_source < PROC_SOURCES ? log_source : log_source_process;
 	int n = vsnprintf(r.text, sizeof(r.text), format, ap);
 
 	if (n < 0)
 		return;
-	if (log_shm == NULL) {
+	if (log_shm == nullptr) {
 		(void)fprintf(stderr, "qarbd: %s\n", r.text);
 		return;
 	}

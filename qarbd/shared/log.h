@@ -12,12 +12,14 @@
 void log_init(struct shm *m, uint32_t source);
 /* Give the calling thread its own queue. */
 void log_init_thread(uint32_t source);
-void log_at(enum log_level level, const char *format, ...) __attribute__((format(printf, 2, 3)));
+[[gnu::format(printf, 2, 3)]]
+void log_at(enum log_level level, const char *format, ...);
 /* An error: a process or thread of the daemon cannot start, and will be tried again. */
-void log_failed_start(const char *format, ...) __attribute__((format(printf, 1, 2)));
+[[gnu::format(printf, 1, 2)]]
+void log_failed_start(const char *format, ...);
 /* A state has changed. The line is never only counted, so the last one in the log is true. */
-void log_change(enum log_level level, const char *format, ...)
-	__attribute__((format(printf, 2, 3)));
+[[gnu::format(printf, 2, 3)]]
+void log_change(enum log_level level, const char *format, ...);
 
 #define log_crit(...) log_at(LEVEL_CRIT, __VA_ARGS__)
 #define log_err(...) log_at(LEVEL_ERR, __VA_ARGS__)

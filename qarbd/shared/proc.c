@@ -51,7 +51,7 @@ void proc_init(int argc, char **argv)
 	for (char **variable = environ; *variable == end + 1; variable++) {
 		char *copy = strdup(*variable);
 
-		if (copy == NULL)
+		if (copy == nullptr)
 			break;
 		end = *variable + strlen(*variable);
 		*variable = copy;
@@ -77,12 +77,12 @@ void proc_default_signals(void)
 		struct sigaction now;
 
 		/* Reset only ignored signals: a handler can only come from one of our libraries. */
-		if (number != SIGHUP && sigaction(number, NULL, &now) == 0 &&
+		if (number != SIGHUP && sigaction(number, nullptr, &now) == 0 &&
 		    now.sa_handler == SIG_IGN)
 			(void)signal(number, SIG_DFL);
 	}
 	(void)sigemptyset(&none);
-	(void)sigprocmask(SIG_SETMASK, &none, NULL);
+	(void)sigprocmask(SIG_SETMASK, &none, nullptr);
 }
 
 void proc_small_stack(void)
@@ -173,10 +173,10 @@ void proc_schedule(const struct config *c, _Atomic uint32_t *warned)
  * such as corosync's IPC rings, and huge tables. */
 void proc_lock_mappings(void)
 {
-	FILE *f = PROC_MAY_LOCK ? fopen("/proc/self/maps", "re") : NULL;
+	FILE *f = PROC_MAY_LOCK ? fopen("/proc/self/maps", "re") : nullptr;
 	char line[PATH_MAX];
 
-	while (f != NULL && fgets(line, sizeof(line), f) != NULL) {
+	while (f != nullptr && fgets(line, sizeof(line), f) != nullptr) {
 		unsigned long from, to;
 		char rights[8];
 
@@ -186,7 +186,7 @@ void proc_lock_mappings(void)
 		if (rights[1] == 'w' || to - from < PROC_HUGE_TABLE)
 			(void)mlock((void *)from, to - from);
 	}
-	if (f != NULL)
+	if (f != nullptr)
 		(void)fclose(f);
 }
 
@@ -244,24 +244,24 @@ bool proc_start_ticks(int32_t pid, uint64_t *ticks)
 		return n == 0 || errno == ENOENT || errno == ESRCH;
 	text[n] = 0;
 	at = strrchr(text, ')'); /* the name before it may contain anything */
-	if (at == NULL || at[1] == 0)
+	if (at == nullptr || at[1] == 0)
 		return false;
 	if (at[2] == 'Z' || at[2] == 'X')
 		return true;
 	/* state is field 3, starttime field 22 */
 	at++;
-	for (int field = 3; field < 22 && at != NULL; field++)
+	for (int field = 3; field < 22 && at != nullptr; field++)
 		at = strchr(at + 1, ' ');
-	return at != NULL && sscanf(at, "%" SCNu64, ticks) == 1;
+	return at != nullptr && sscanf(at, "%" SCNu64, ticks) == 1;
 }
 
 int32_t proc_next(DIR *proc)
 {
 	const struct dirent *e;
 
-	while (proc != NULL && (e = readdir(proc)) != NULL)
+	while (proc != nullptr && (e = readdir(proc)) != nullptr)
 		if (e->d_name[0] >= '1' && e->d_name[0] <= '9')
-			return (int32_t)strtol(e->d_name, NULL, 10);
+			return (int32_t)strtol(e->d_name, nullptr, 10);
 	return 0;
 }
 
@@ -274,8 +274,8 @@ bool proc_has_open(int32_t pid, const char *path)
 	DIR *d;
 
 	(void)snprintf(dir, sizeof(dir), "/proc/%d/fd", (int)pid);
-	d = pid != getpid() && realpath(path, real) != NULL ? opendir(dir) : NULL;
-	while (d != NULL && !found && (e = readdir(d)) != NULL) {
+	d = pid != getpid() && realpath(path, real) != nullptr ? opendir(dir) : nullptr;
+	while (d != nullptr && !found && (e = readdir(d)) != nullptr) {
 		ssize_t n = readlinkat(dirfd(d), e->d_name, name, sizeof(name) - 1);
 
 		if (n <= 0)
@@ -283,7 +283,7 @@ bool proc_has_open(int32_t pid, const char *path)
 		name[n] = 0;
 		found = strcmp(name, real) == 0;
 	}
-	if (d != NULL)
+	if (d != nullptr)
 		(void)closedir(d);
 	return found;
 }
@@ -306,7 +306,7 @@ int32_t proc_find_holder(const char *path, const char *prefix, char name[PROC_NA
 		proc_name_of(pid, name);
 	} while (pid != 0 &&
 		 (strncmp(name, prefix, strlen(prefix)) != 0 || !proc_has_open(pid, path)));
-	if (d != NULL)
+	if (d != nullptr)
 		(void)closedir(d);
 	return pid;
 }

@@ -58,11 +58,11 @@ bool proc_start_thread(void *(*run)(void *user), void *user, size_t stack_size);
 /* Get the start time of a process, which distinguishes it from a later one with the same pid.
  * out: ticks, clock ticks since boot; 0 if the process does not exist or is a zombie.
  * returns: false if the time cannot be determined. */
-RC_MUST_CHECK bool proc_start_ticks(int32_t pid, uint64_t *ticks);
+[[nodiscard]] bool proc_start_ticks(int32_t pid, uint64_t *ticks);
 
 enum { PROC_NAME_SIZE = 64 };
 
-/* in: proc, the open directory /proc, or NULL.  returns: the next pid in it; 0 at the end. */
+/* in: proc, the open directory /proc, or nullptr.  returns: the next pid in it; 0 at the end. */
 int32_t proc_next(DIR *proc);
 /* Is this another process that has the file open? Only path names are compared, because a stat() of
  * its open files could hang on a dead filesystem. */

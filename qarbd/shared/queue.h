@@ -8,7 +8,6 @@
 #define QARBD_SHARED_QUEUE_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

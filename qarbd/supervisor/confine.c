@@ -35,7 +35,7 @@ static int confine_guarded_fd = -1;
 static uint32_t confine_capabilities(void)
 {
 	struct __user_cap_header_struct header = { .version = _LINUX_CAPABILITY_VERSION_3 };
-	struct __user_cap_data_struct has[_LINUX_CAPABILITY_U32S_3] = { 0 };
+	struct __user_cap_data_struct has[_LINUX_CAPABILITY_U32S_3] = {};
 
 	return syscall(SYS_capget, &header, has) == 0 ? has[0].effective : UINT32_MAX;
 }
@@ -43,7 +43,7 @@ static uint32_t confine_capabilities(void)
 static void confine_keep_capabilities(uint32_t wanted)
 {
 	struct __user_cap_header_struct header = { .version = _LINUX_CAPABILITY_VERSION_3 };
-	struct __user_cap_data_struct kept[_LINUX_CAPABILITY_U32S_3] = { 0 };
+	struct __user_cap_data_struct kept[_LINUX_CAPABILITY_U32S_3] = {};
 
 	kept[0].permitted = kept[0].effective = confine_capabilities() & wanted;
 	(void)syscall(SYS_capset, &header, kept);
@@ -63,7 +63,7 @@ static void confine_calls(struct shm *m)
 						container */
 	};
 	scmp_filter_ctx filter = seccomp_init(SCMP_ACT_ALLOW);
-	int rc = filter != NULL ? 0 : -ENOMEM;
+	int rc = filter != nullptr ? 0 : -ENOMEM;
 
 	for (size_t i = 0; i < ARRAY_SIZE(denied) && rc == 0; i++)
 		rc = seccomp_rule_add(filter, SCMP_ACT_ERRNO(EPERM), denied[i], 0);
@@ -74,41 +74,41 @@ static void confine_calls(struct shm *m)
 	seccomp_release(filter);
 }
 
-/* getpwnam() could wait for a directory server.  returns: NULL if there is no such user. */
+/* getpwnam() could wait for a directory server.  returns: nullptr if there is no such user. */
 static const struct passwd *confine_find_user(void)
 {
 	FILE *f = fopen("/etc/passwd", "re");
 	const struct passwd *user;
 
-	if (f == NULL)
-		return NULL;
+	if (f == nullptr)
+		return nullptr;
 	do
 		user = fgetpwent(f);
-	while (user != NULL && strcmp(user->pw_name, CONFINE_USER) != 0);
+	while (user != nullptr && strcmp(user->pw_name, CONFINE_USER) != 0);
 	(void)fclose(f);
 	return user;
 }
 
 /* The user nobody is no substitute, because any of its processes could then stop the worker.
- * returns: NULL, or why the process keeps its user. */
+ * returns: nullptr, or why the process keeps its user. */
 static const char *confine_leave_root(void)
 {
 	/* The worker must still read its keys, and the supervisor must be able to kill it. */
 	const uint32_t needed = 1U << CAP_DAC_READ_SEARCH | 1U << CAP_KILL;
 	const struct passwd *user = confine_find_user();
 
-	if (user == NULL)
+	if (user == nullptr)
 		return "there is no user " CONFINE_USER "; 'systemd-sysusers qarb.conf' creates it";
 	if ((confine_capabilities() & needed) != needed)
 		return "qarbd lacks CAP_DAC_READ_SEARCH or CAP_KILL";
 	/* With this bit the capabilities outlast the change of user, also for access(). */
 	if (prctl(PR_SET_SECUREBITS, SECBIT_NO_SETUID_FIXUP, 0, 0, 0) != 0)
 		return strerror(errno);
-	if (setgroups(0, NULL) != 0 || setgid(user->pw_gid) != 0 || setuid(user->pw_uid) != 0)
+	if (setgroups(0, nullptr) != 0 || setgid(user->pw_gid) != 0 || setuid(user->pw_uid) != 0)
 		return strerror(errno);
 	/* The change has turned off core dumps, and has left /proc/self/oom_score_adj to root. */
 	(void)prctl(PR_SET_DUMPABLE, 1, 0, 0, 0);
-	return NULL;
+	return nullptr;
 }
 
 static bool confine_map_guarded(struct shm *m, int fd, int rights)
@@ -147,8 +147,8 @@ void confine_network_worker(struct shm *m)
 
 	if (!guarded && proc_first_warning(&m->warned, PROC_WARN_GUARD))
 		log_notice("not fully confined: the kernel cannot seal the configuration");
-	if (why != NULL && proc_first_warning(&m->warned, PROC_WARN_USER))
+	if (why != nullptr && proc_first_warning(&m->warned, PROC_WARN_USER))
 		log_notice("not fully confined: the workers stay root: %s", why);
-	confine_keep_capabilities(why == NULL ? CONFINE_AS_USER : CONFINE_AS_ROOT);
+	confine_keep_capabilities(why == nullptr ? CONFINE_AS_USER : CONFINE_AS_ROOT);
 	confine_calls(m);
 }

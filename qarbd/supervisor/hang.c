@@ -23,7 +23,7 @@ uint32_t hang_limit_ms(const struct shm *m, const struct policy *policy)
 /* The kernel does not report a child that a debugger or a drill holds. */
 static bool hang_is_stopped(int32_t pid)
 {
-	siginfo_t info = { 0 };
+	siginfo_t info = {};
 
 	return waitid(P_PID, (id_t)pid, &info, WSTOPPED | WNOHANG | WNOWAIT) == 0 &&
 	       info.si_pid == pid;

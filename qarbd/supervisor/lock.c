@@ -38,7 +38,7 @@ static bool lock_print_holder(const char *dir, const char *path, bool wait)
 	char text[32];
 	const char *state = "waiting: a process of another qarbd still runs";
 	int32_t pid = smallfile_read_line(lock_pid_path(dir), text, sizeof(text))
-			      ? (int32_t)strtol(text, NULL, 10)
+			      ? (int32_t)strtol(text, nullptr, 10)
 			      : 0;
 	bool runs = proc_has_open(pid, path);
 

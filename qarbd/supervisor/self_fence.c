@@ -28,7 +28,7 @@ enum {
 void self_fence_open(struct self_fence *s, const char *sysrq)
 {
 	memset(s, 0, sizeof(*s));
-	s->contained = sysrq == NULL;
+	s->contained = sysrq == nullptr;
 	/* Open it now: when the storage is dead, opening anything may hang. */
 	s->sysrq_fd = s->contained ? -1 : open(sysrq, O_WRONLY | O_CLOEXEC);
 }
@@ -48,7 +48,7 @@ static enum rc self_fence_read_status(const char *path, uint32_t *uid, bool *nes
 	*uid = UINT32_MAX;
 	*nested = false; /* a kernel without namespaces has no NSpid line */
 	f = fopen(path, "re");
-	while (f != NULL && fgets(line, sizeof(line), f) != NULL) {
+	while (f != nullptr && fgets(line, sizeof(line), f) != nullptr) {
 		uint32_t inner_pid;
 
 		if (sscanf(line, "Uid: %" SCNu32, uid) == 1)
@@ -59,7 +59,7 @@ static enum rc self_fence_read_status(const char *path, uint32_t *uid, bool *nes
 	rc = has_uid ? RC_OK : RC_REFUSED;
 	if (!has_uid && (errno == ENOENT || errno == ESRCH))
 		rc = RC_NOTFOUND;
-	if (f != NULL)
+	if (f != nullptr)
 		(void)fclose(f);
 	return rc;
 }
@@ -92,7 +92,7 @@ int self_fence_find(const char *name)
 	int pid = 0;
 	DIR *d = opendir("/proc");
 
-	if (d == NULL)
+	if (d == nullptr)
 		return SELF_FENCE_UNKNOWN;
 	while (pid <= 0 && (one = proc_next(d)) != 0) {
 		char comm[PROC_NAME_SIZE];
@@ -146,7 +146,7 @@ static bool self_fence_ask_kernel(const struct self_fence *s, enum self_fence_me
 	if (method == SELF_FENCE_SYSRQ)
 		return write(s->sysrq_fd, off ? "o" : "b", 1) == 1;
 	return syscall(SYS_reboot, LINUX_REBOOT_MAGIC1, LINUX_REBOOT_MAGIC2,
-		       off ? LINUX_REBOOT_CMD_POWER_OFF : LINUX_REBOOT_CMD_RESTART, NULL) == 0;
+		       off ? LINUX_REBOOT_CMD_POWER_OFF : LINUX_REBOOT_CMD_RESTART, nullptr) == 0;
 }
 
 static void self_fence_reboot(struct self_fence *s, const struct config *c, uint64_t now_ms)

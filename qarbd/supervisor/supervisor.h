@@ -60,10 +60,10 @@ uint64_t pulse_send(struct pulse *p, uint32_t timeout_ms, uint64_t now_ms);
  * in: dir, which contains the lock and the pid file; wait, whether to wait for a running daemon.
  * The function always waits for leftover processes of an earlier daemon.
  * returns: RC_OK | RC_BUSY: a daemon runs | RC_IO: the reason is on standard error. */
-RC_MUST_CHECK enum rc lock_take(const char *dir, bool wait, int *lock_fd);
+enum rc lock_take(const char *dir, bool wait, int *lock_fd);
 
 /* Write the supervisor's pid file.  returns: RC_OK | RC_IO: the reason is on standard error. */
-RC_MUST_CHECK enum rc lock_write_pid(const char *dir);
+enum rc lock_write_pid(const char *dir);
 void lock_remove_pid(const char *dir);
 
 /* self_fence.c: self-fencing: the supervisor reboots this node at once, or stops its cluster stack.
@@ -91,7 +91,7 @@ struct self_fence {
  * its containers, whereas reboot(2) ends only this container. */
 bool self_fence_contained(void);
 /* Open /proc/sysrq-trigger in advance, because open() may hang once the storage has failed.
- * in: sysrq, the path of the trigger; NULL in a container, where only reboot(2) may be used. */
+ * in: sysrq, the path of the trigger; nullptr in a container, where only reboot(2) may be used. */
 void self_fence_open(struct self_fence *s, const char *sysrq);
 /* Call this before self_fence_begin() if poison is the cause, and Pacemaker's action is "off". */
 void self_fence_prefer_off(struct self_fence *s, const struct config *c);
@@ -121,13 +121,13 @@ struct watchdog {
  * out: w; why, the reason for a failure.
  * returns: RC_OK | RC_BUSY: another process has the device open | RC_REFUSED: this node uses sbd |
  * RC_NOTFOUND | RC_BADVALUE: the device is not a watchdog. */
-RC_MUST_CHECK enum rc watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms,
-				   char *why, size_t size);
+enum rc watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms, char *why,
+		     size_t size);
 void watchdog_feed(const struct watchdog *w);
 /* Disarm and close the device. If the process exits without this call, the watchdog fires.
  * returns: RC_OK | RC_REFUSED: the driver cannot be disarmed, so the watchdog fires unless a
  * process opens it again in time. */
-RC_MUST_CHECK enum rc watchdog_disarm(struct watchdog *w);
+enum rc watchdog_disarm(struct watchdog *w);
 
 /* confine.c: a child gives up for good the rights that it does not need. A step that this machine
  * does not allow is logged and left out, because it must not cost the vote. */

@@ -57,7 +57,7 @@ enum rc watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms,
 	if (ioctl(w->fd, WDIOC_GETTIMEOUT, &in_force) != 0 || in_force <= 0)
 		in_force = seconds;
 	w->timeout_ms = (uint32_t)in_force * 1000;
-	w->nowayout = nowayout_is(NULL, device);
+	w->nowayout = nowayout_is(nullptr, device);
 	watchdog_feed(w);
 	return RC_OK;
 }

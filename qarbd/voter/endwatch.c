@@ -45,7 +45,7 @@ static void *endwatch_run(void *user)
 		while (!endwatch_check(user) && clock_now_ms() < until_ms)
 			clock_sleep_ms(SESSION_LOST_RETRY_MS);
 	}
-	return NULL;
+	return nullptr;
 }
 
 void endwatch_start(struct shm *m)

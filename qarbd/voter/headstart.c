@@ -15,8 +15,8 @@ enum { HEADSTART_MS = 150 };
 
 static bool headstart_is_evicted(const struct shm *m, uint32_t node_id)
 {
-	struct evict_orders orders = { 0 };
-	struct hang_reports hangs = { 0 };
+	struct evict_orders orders = {};
+	struct hang_reports hangs = {};
 
 	(void)LATEST_GET(&m->orders, &orders);
 	for (uint32_t i = 0; i < orders.count; i++)

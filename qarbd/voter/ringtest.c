@@ -30,13 +30,11 @@ static struct {
 	bool logged_impostor;
 } ringtest;
 
-static void ringtest_on_message(cpg_handle_t handle, const struct cpg_name *group, uint32_t node_id,
+static void ringtest_on_message(cpg_handle_t, const struct cpg_name *, uint32_t node_id,
 				uint32_t pid, void *message, size_t size)
 {
 	uint64_t number;
 
-	(void)handle;
-	(void)group;
 	if (node_id != ringtest.node_id || pid != (uint32_t)getpid() || size != sizeof(number))
 		return;
 	memcpy(&number, message, size);
@@ -64,7 +62,7 @@ static void ringtest_close(void)
  * closed then, because a later join on it might block. */
 static cs_error_t ringtest_join(void)
 {
-	cpg_callbacks_t callbacks = { ringtest_on_message, NULL };
+	cpg_callbacks_t callbacks = { ringtest_on_message, nullptr };
 	struct cpg_name group = { .length = 9, .value = "qarb-ring" };
 	cs_error_t e;
 	enum rc rc;

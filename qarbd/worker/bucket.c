@@ -34,12 +34,12 @@ enum {
 /* A thread must not compete with the worker, whose priority it has inherited. */
 static void drop_priority(void)
 {
-	(void)sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){ 0 });
+	(void)sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){});
 }
 
 static void *run_resolver(void *context)
 {
-	struct store_hosts hosts = { 0 };
+	struct store_hosts hosts = {};
 	struct bucket_link *c = context;
 
 	drop_priority();
@@ -53,7 +53,7 @@ static void *run_resolver(void *context)
 			clock_sleep_ms(1000);
 		while (++waited_s < BUCKET_RESOLVE_S && c->reached);
 	}
-	return NULL;
+	return nullptr;
 }
 
 /* A file that is half written, or gone for a moment, must not cost the vote. */
@@ -72,7 +72,7 @@ static void *run_key_reader(void *context)
 		LATEST_PUT(&c->keys, &now);
 		clock_sleep_ms(1000);
 	}
-	return NULL;
+	return nullptr;
 }
 
 static void warn_of_key(struct bucket_link *c)

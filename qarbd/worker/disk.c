@@ -104,7 +104,7 @@ static enum rc disk_find_label(struct worker *w, char *path)
 		memcpy(known.uuid, w->disk.facts.uuid, UUID_SIZE);
 		memcpy(known.device, w->disk.path, sizeof(known.device));
 	} else {
-		known = blkdev_recall(NULL, label, w->latest.cluster_name);
+		known = blkdev_recall(nullptr, label, w->latest.cluster_name);
 		known.named = atomic_load(&w->diskio->named);
 	}
 	rc = blkdev_find_label("", label, &known, path, other, BLKDEV_PATH_SIZE);

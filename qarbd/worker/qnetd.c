@@ -70,7 +70,7 @@ static bool qnetd_worker_tell(struct qnetd_worker *c, enum qnet_news_type type,
 	struct qnet_news news = { .type = type, .connection = c->connection };
 	bool told;
 
-	if (reply != NULL)
+	if (reply != nullptr)
 		news.reply = *reply;
 	told = queue_put(&c->m->qnet_news.queue, &news, sizeof(news));
 	shm_wake(c->m, PROC_DECIDER);
@@ -89,7 +89,7 @@ static void qnetd_worker_forget(struct qnetd_worker *c)
 /* If this news is lost, the rules notice that the connection is silent. */
 static void qnetd_worker_end(struct qnetd_worker *c)
 {
-	(void)qnetd_worker_tell(c, QNET_CLOSED, NULL);
+	(void)qnetd_worker_tell(c, QNET_CLOSED, nullptr);
 	qnetd_worker_forget(c);
 }
 
@@ -123,7 +123,7 @@ static void qnetd_worker_open(struct qnetd_worker *c, uint64_t connection)
 		dial_reset(&c->silent_fd);
 	if (rc == RC_IO)
 		qnetd_worker_fail(c);
-	else if (rc == RC_GONE || !qnetd_worker_tell(c, QNET_OPENED, NULL))
+	else if (rc == RC_GONE || !qnetd_worker_tell(c, QNET_OPENED, nullptr))
 		qnetd_worker_end(c);
 }
 
@@ -155,7 +155,7 @@ static void qnetd_worker_take_orders(struct qnetd_worker *c)
 	}
 }
 
-/* returns: NULL if the error has no text of its own. */
+/* returns: nullptr if the error has no text of its own. */
 static const char *qnetd_worker_error_text(uint32_t error)
 {
 	static const struct {
@@ -176,13 +176,13 @@ static const char *qnetd_worker_error_text(uint32_t error)
 		if (rows[i].error == error)
 			return rows[i].text;
 	}
-	return NULL;
+	return nullptr;
 }
 
 static void qnetd_worker_publish_login(const struct qnetd_worker *c)
 {
 	struct shm_qnet_login login = { .at_ms = clock_now_ms(),
-					.tls = c->qnetd.tls != NULL,
+					.tls = c->qnetd.tls != nullptr,
 					.sent_certificate = c->qnetd.sent_certificate };
 
 	LATEST_PUT(&c->m->qnet_login, &login);
@@ -202,7 +202,7 @@ static void qnetd_worker_note_login(struct qnetd_worker *c, const struct qnet_re
 		LATEST_PUT(&c->diskio->disk, &disk);
 	} else if (refusal == FAILURE_OLD_SERVER) {
 		qnetd_worker_report(c, refusal, "it is older than corosync-qnetd 3.0.1");
-	} else if (text != NULL) {
+	} else if (text != nullptr) {
 		qnetd_worker_report(c, refusal, text);
 	} else {
 		(void)snprintf(why, sizeof(why), "it refuses this node with the error %u",

@@ -42,10 +42,10 @@ static sem_t connecting;    /* wakes the resolver when such an attempt starts */
 
 static void *run_resolver(void *address)
 {
-	struct net_hosts hosts = { 0 };
+	struct net_hosts hosts = {};
 
 	/* This thread must not compete with the worker, whose priority it has inherited. */
-	(void)sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){ 0 });
+	(void)sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){});
 	for (;;) {
 		struct timespec until;
 
@@ -60,7 +60,7 @@ static void *run_resolver(void *address)
 		if (reached)
 			(void)sem_clockwait(&connecting, CLOCK_MONOTONIC, &until);
 	}
-	return NULL;
+	return nullptr;
 }
 
 /* Right after the start the first lookup is still running. That is not an error, so wait for it. */
@@ -82,7 +82,7 @@ static void wait_for_hosts(struct witness_link *r)
 
 bool witness_link_start(struct witness_link *r, const char *device)
 {
-	if (witnessaddr_parse(device, &r->address) != NULL || r->address.export[0] == 0)
+	if (witnessaddr_parse(device, &r->address) != nullptr || r->address.export[0] == 0)
 		return false;
 	r->name.role = EXPORT_NODE;
 	memcpy(r->name.cluster, r->address.export, sizeof(r->name.cluster));
@@ -118,7 +118,7 @@ static enum rc fail_with(struct witness_link *r, enum rc rc, enum arbiter_failur
 
 static void report(const struct witness_link *r, enum arbiter_failure failure, const char *why)
 {
-	if (r->report != NULL)
+	if (r->report != nullptr)
 		r->report(r->context, failure, why);
 }
 
@@ -173,7 +173,7 @@ static bool should_stop_connecting(void *context)
 {
 	struct witness_link *r = context;
 
-	if (r->late.nbd != NULL && !r->answered)
+	if (r->late.nbd != nullptr && !r->answered)
 		r->answered = witness_wait(&r->late, 0) == RC_OK;
 	return r->answered || r->must_end(r->context);
 }
@@ -181,8 +181,8 @@ static bool should_stop_connecting(void *context)
 static void move_connection(struct witness *to, struct witness *from)
 {
 	*to = *from;
-	from->nbd = NULL;
-	from->exchange = NULL;
+	from->nbd = nullptr;
+	from->exchange = nullptr;
 }
 
 static enum rc connect_once(struct witness_link *r)
@@ -215,15 +215,16 @@ static enum rc connect_once(struct witness_link *r)
 	return RC_OK;
 }
 
-/* in: h, the header that the witness has shown, or NULL. */
+/* in: h, the header that the witness has shown, or nullptr. */
 static void note_found(struct witness_link *r, const struct disk_header *h)
 {
 	memset(&r->found, 0, sizeof(r->found));
-	if (h != NULL) {
+	if (h != nullptr) {
 		r->found.generation = h->generation;
 		memcpy(r->found.uuid, h->facts.uuid, UUID_SIZE);
 	}
-	r->gone = r->uuid != NULL && (h == NULL || memcmp(h->facts.uuid, r->uuid, UUID_SIZE) != 0);
+	r->gone = r->uuid != nullptr &&
+		  (h == nullptr || memcmp(h->facts.uuid, r->uuid, UUID_SIZE) != 0);
 }
 
 /* Check which disk it is before sending any request. */
@@ -241,7 +242,7 @@ enum rc witness_link_open(struct witness_link *r, struct disk_header *h)
 	r->failures = r->answered ? 0 : r->failures + 1;
 	/* The witness refuses a node if it has a file that it does not use. */
 	if (rc == RC_NOTFOUND && r->w.failure == FAILURE_NOT_INITIALISED)
-		note_found(r, NULL);
+		note_found(r, nullptr);
 	if (rc != RC_OK || r->answered)
 		return rc;
 	rc = ask(r, &head);
@@ -254,7 +255,7 @@ enum rc witness_link_open(struct witness_link *r, struct disk_header *h)
 	r->failures = 0;
 	spare_connected(r);
 	rc = headwire_choose(r->head, h);
-	note_found(r, rc == RC_OK || rc == RC_PARTIAL ? h : NULL);
+	note_found(r, rc == RC_OK || rc == RC_PARTIAL ? h : nullptr);
 	if (rc == RC_BADMAGIC)
 		return fail_with(r, rc, FAILURE_NOT_INITIALISED, WORKER_NO_DISK);
 	if (rc != RC_OK && rc != RC_PARTIAL)
@@ -274,7 +275,7 @@ bool witness_link_peek(const struct witness_link *r, struct witness *w,
 					       .credentials = c,
 					       .name = &reader,
 					       .timeout_ms = WITNESS_PEEK_MS };
-	struct disk_header h = { 0 };
+	struct disk_header h = {};
 	enum rc rc;
 
 	memcpy(reader.cluster, r->name.cluster, sizeof(reader.cluster));
@@ -324,7 +325,7 @@ static enum rc connect_again(struct witness_link *r)
 	if (rc == RC_GONE)
 		return rc;
 	/* The witness answers, but no longer has our disk. Retrying would not help. */
-	if (r->w.nbd != NULL || r->w.failure == FAILURE_NOT_INITIALISED) {
+	if (r->w.nbd != nullptr || r->w.failure == FAILURE_NOT_INITIALISED) {
 		witness_close(&r->w);
 		return RC_IO;
 	}
@@ -337,12 +338,12 @@ enum rc witness_link_do(struct witness_link *r, struct witness_request *request)
 
 	r->since_ms = clock_now_ms();
 	r->logged[0] = 0;
-	if (r->w.nbd != NULL) {
+	if (r->w.nbd != nullptr) {
 		rekey_renew(r);
 		spare_renew(r);
 	}
 	for (;;) {
-		enum rc rc = r->w.nbd != NULL ? RC_OK : connect_again(r);
+		enum rc rc = r->w.nbd != nullptr ? RC_OK : connect_again(r);
 
 		if (rc == RC_OK && !r->answered)
 			rc = ask(r, request);
@@ -388,7 +389,7 @@ static bool witness_worker_start(struct worker *w)
 		.report = worker_report,
 		.context = w,
 		/* The previous worker process may have checked the disk already. */
-		.uuid = w->disk.open ? w->disk.facts.uuid : NULL,
+		.uuid = w->disk.open ? w->disk.facts.uuid : nullptr,
 		.rekey.dir = CREDENTIALS_DIR,
 		.rekey.key_file = w->config->key,
 	};
@@ -410,7 +411,7 @@ static bool witness_worker_is_open(const struct worker *w)
 {
 	const struct witness_link *r = w->state;
 
-	return r->uuid != NULL && !r->gone;
+	return r->uuid != nullptr && !r->gone;
 }
 
 static enum rc witness_worker_open(struct worker *w, struct disk_header *h)
@@ -444,7 +445,7 @@ static void witness_worker_discard(struct worker *w)
 	struct witness_link *r = w->state;
 
 	witness_close(&r->w);
-	r->gone = r->uuid != NULL;
+	r->gone = r->uuid != nullptr;
 }
 
 static void witness_worker_describe(const struct worker *w, struct shm_trouble *now)
@@ -468,30 +469,30 @@ static void witness_worker_describe(const struct worker *w, struct shm_trouble *
 	if (now->storage != STORAGE_WORKS)
 		log_err("arbiter=%s: the storage of the witness %s, so it cannot decide a failover",
 			w->config->name, storage_state_text(now->storage));
-	else if (r->w.nbd != NULL && !r->gone)
+	else if (r->w.nbd != nullptr && !r->gone)
 		log_info("arbiter=%s: the storage of the witness works again", w->config->name);
 }
 
 /* Carry out a write, a read, or both at once. The witness reads after it has written, but this
  * process cannot know when, so the read is dated at the start of the write.
- * in: write and read, or NULL. */
+ * in: write and read, or nullptr. */
 static void witness_worker_do(struct worker *w, struct shm_io *write, struct shm_io *read)
 {
 	struct witness_link *r = w->state;
 	struct shm_io *io[REQUEST_PARTS] = { write, read };
 	struct witness_request request = { .rc = { RC_IO, RC_IO } };
-	const char *why = r->uuid != NULL ? r->w.why : rc_text(RC_IO);
+	const char *why = r->uuid != nullptr ? r->w.why : rc_text(RC_IO);
 	uint64_t start_ms = clock_now_ms();
 	uint64_t start_us = clock_now_us();
 	bool good = true;
 
 	for (int i = 0; i < REQUEST_PARTS; i++)
-		if (io[i] != NULL)
+		if (io[i] != nullptr)
 			request.part[i] = worker_begin(w, io[i], start_ms);
 	if (witness_worker_is_open(w) && witness_link_do(r, &request) == RC_GONE)
 		return; /* This process is exiting, and nobody waits for the result. */
 	for (int i = 0; i < REQUEST_PARTS; i++) {
-		if (io[i] != NULL) {
+		if (io[i] != nullptr) {
 			worker_end(w, io[i], start_us, request.rc[i] == RC_OK, why);
 			good = good && request.rc[i] == RC_OK;
 		}
@@ -499,12 +500,12 @@ static void witness_worker_do(struct worker *w, struct shm_io *write, struct shm
 	if (good && r->w.is_saved)
 		atomic_store(&w->m->renewal.may_be_unsaved, false);
 	/* If a read follows this write, the decider needs both results. */
-	if (read != NULL || !good || !shm_io_pending(&w->diskio->read))
+	if (read != nullptr || !good || !shm_io_pending(&w->diskio->read))
 		shm_wake(w->m, PROC_DECIDER);
 	/* A witness that has replied with an error would repeat it on a new connection. */
 	if (good)
 		worker_log_recovery(w);
-	else if (clock_now_ms() >= w->retry_ms && r->w.nbd == NULL)
+	else if (clock_now_ms() >= w->retry_ms && r->w.nbd == nullptr)
 		worker_open(w, w->config->device);
 }
 
@@ -515,9 +516,9 @@ static void witness_worker_serve(struct worker *w)
 
 	renew_if_ordered(w);
 	if (shm_io_pending(write))
-		witness_worker_do(w, write, shm_io_pending(read) ? read : NULL);
+		witness_worker_do(w, write, shm_io_pending(read) ? read : nullptr);
 	if (shm_io_pending(read) && !shm_io_pending(write))
-		witness_worker_do(w, NULL, read);
+		witness_worker_do(w, nullptr, read);
 }
 
 /* Replace a connection that has ended during a rest, so that the next heartbeat is not late.
@@ -528,13 +529,13 @@ static bool witness_worker_reconnect(struct worker *w)
 	struct disk_header h;
 	enum rc rc;
 
-	if (r->w.nbd != NULL || clock_now_ms() < w->retry_ms)
-		return r->w.nbd != NULL;
+	if (r->w.nbd != nullptr || clock_now_ms() < w->retry_ms)
+		return r->w.nbd != nullptr;
 	w->retry_ms = clock_now_ms() + WORKER_RETRY_MS;
 	rc = witness_link_open(r, &h);
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		witness_close(&r->w);
-	return r->w.nbd != NULL;
+	return r->w.nbd != nullptr;
 }
 
 static void witness_worker_wait(struct worker *w)

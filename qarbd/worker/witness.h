@@ -62,10 +62,10 @@ struct witness_link {
 	uint32_t hold_ms;
 	uint32_t rest_ms;
 	bool (*must_end)(void *context); /* called during each wait */
-	/* Called after each attempt at a request. May be NULL. */
+	/* Called after each attempt at a request. May be nullptr. */
 	void (*report)(void *context, enum arbiter_failure failure, const char *why);
 	void *context;
-	const uint8_t *uuid; /* of the only disk that is accepted; NULL until one is chosen */
+	const uint8_t *uuid; /* of the only disk that is accepted; nullptr until one is chosen */
 
 	struct witness_address address;
 	struct rekey rekey;
@@ -94,12 +94,12 @@ bool witness_link_start(struct witness_link *r, const char *device);
 
 /* Make one attempt to connect, and read the header.
  * returns: as headwire_choose(), RC_NOTFOUND | RC_GONE | RC_REFUSED. */
-RC_MUST_CHECK enum rc witness_link_open(struct witness_link *r, struct disk_header *h);
+enum rc witness_link_open(struct witness_link *r, struct disk_header *h);
 
 /* Carry out one request, over as many connections as it takes.
  * out: request->rc, which is also RC_IO if the witness has another disk now.
  * returns: RC_OK | RC_GONE: this process must end. */
-RC_MUST_CHECK enum rc witness_link_do(struct witness_link *r, struct witness_request *request);
+enum rc witness_link_do(struct witness_link *r, struct witness_request *request);
 
 /* For the threads: read the header on a new connection that only reads, and close it.
  * in: head, a buffer.  out: w, with the reason for a failure.
@@ -112,7 +112,7 @@ bool witness_link_peek(const struct witness_link *r, struct witness *w,
 void *rekey_watch(void *context);
 /* As witness_connect() for r->w, but this supplies the credentials.
  * returns: also RC_REFUSED: this node's keys are missing, unusable or expired. */
-RC_MUST_CHECK enum rc rekey_connect(struct witness_link *r, struct witness_params *params);
+enum rc rekey_connect(struct witness_link *r, struct witness_params *params);
 /* Call this before each request. It replaces r->w when a new key has been accepted, and never
  * waits. */
 void rekey_renew(struct witness_link *r);
@@ -120,7 +120,7 @@ void rekey_renew(struct witness_link *r);
 /* From witness_renew.c, for a worker (protocol.md#renewal). */
 struct worker;
 /* As worker_ops.admit. */
-RC_MUST_CHECK enum rc renew_admit(struct worker *w, const struct disk_header *h);
+enum rc renew_admit(struct worker *w, const struct disk_header *h);
 /* Tell the service what the last attempt has found.  in: failure, of that attempt. */
 void renew_publish_sight(const struct worker *w, enum arbiter_failure failure);
 /* Give the witness a new disk, if the service has ordered that. */

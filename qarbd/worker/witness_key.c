@@ -45,11 +45,11 @@ void *rekey_watch(void *context)
 {
 	struct witness_link *r = context;
 	struct rekey_trial *t = &r->rekey.trial;
-	struct credentials found, rejected = { 0 };
+	struct credentials found, rejected = {};
 	uint64_t retry_ms = 0;
 
 	/* This thread must not compete with the worker, whose priority it has inherited. */
-	(void)sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){ 0 });
+	(void)sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){});
 	for (;;) {
 		bool loaded, due;
 
@@ -71,7 +71,7 @@ void *rekey_watch(void *context)
 		}
 		atomic_store(&t->busy, false);
 	}
-	return NULL;
+	return nullptr;
 }
 
 /* ---- the worker ---- */
@@ -111,7 +111,7 @@ enum rc rekey_connect(struct witness_link *r, struct witness_params *params)
 		}
 		if (rc != RC_OK && w->failure == FAILURE_BAD_KEY && found.key.size != 0)
 			memcpy(k->rejected, found.path, sizeof(k->rejected));
-		params->credentials = NULL;
+		params->credentials = nullptr;
 	}
 	if (w->banned)
 		memcpy(k->ban, w->why, sizeof(k->ban));
@@ -124,7 +124,7 @@ static void take_result(struct witness_link *r, struct rekey *k, struct rekey_tr
 
 	t->wanted = false;
 	k->working = t->credentials;
-	if (t->w.nbd != NULL) {
+	if (t->w.nbd != nullptr) {
 		/* The old connection keeps the session until the first request on the new one. */
 		r->w = t->w;
 		t->w = old;

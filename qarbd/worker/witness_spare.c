@@ -35,7 +35,7 @@ static void try_host(const struct witness_link *r, struct spare_trial *t, uint32
 		     struct net_hosts *addresses)
 {
 	struct witness_address one = { .host_count = 1 };
-	struct witness w = { 0 };
+	struct witness w = {};
 
 	memcpy(one.host[0], r->address.host[host], sizeof(one.host[0]));
 	witness_resolve(&one, addresses);
@@ -50,12 +50,12 @@ static void try_host(const struct witness_link *r, struct spare_trial *t, uint32
 
 void *spare_watch(void *context)
 {
-	struct net_hosts addresses[WITNESSADDR_HOSTS_MAX] = { 0 };
+	struct net_hosts addresses[WITNESSADDR_HOSTS_MAX] = {};
 	struct witness_link *r = context;
 	struct spare_trial *t = &r->spare.trial;
 
 	/* This thread must not compete with the worker, whose priority it has inherited. */
-	(void)sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){ 0 });
+	(void)sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){});
 	for (;;) {
 		if (sem_wait(&r->spare.wake) != 0)
 			continue;
@@ -63,7 +63,7 @@ void *spare_watch(void *context)
 			try_host(r, t, host, &addresses[host]);
 		atomic_store(&t->busy, false);
 	}
-	return NULL;
+	return nullptr;
 }
 
 /* ---- the worker ---- */
@@ -116,7 +116,7 @@ void spare_renew(struct witness_link *r)
 	struct spare *s = &r->spare;
 	struct spare_trial *t = &s->trial;
 
-	if (r->address.host_count < 2 || r->uuid == NULL || atomic_load(&t->busy))
+	if (r->address.host_count < 2 || r->uuid == nullptr || atomic_load(&t->busy))
 		return;
 	if (t->wanted)
 		take_result(r);

@@ -82,14 +82,14 @@ static void worker_round(struct worker *w)
 	 * and the path of the key. */
 	if (LATEST_TAKE(&w->m->config, w->config_count, &w->latest))
 		proc_schedule(&w->latest, &w->m->warned);
-	if (w->ops->configure != NULL)
+	if (w->ops->configure != nullptr)
 		w->ops->configure(w);
 	if (!w->ops->is_open(w) && clock_now_ms() >= w->retry_ms)
 		worker_open(w, w->config->device);
 	w->ops->serve(w);
 	/* The decider wakes this process when it has submitted both the write and the read.
 	 * Looking any earlier could find the write alone. */
-	if (w->ops->wait != NULL)
+	if (w->ops->wait != nullptr)
 		w->ops->wait(w);
 	else
 		(void)worker_wait(w, w->ops->is_open(w), -1);

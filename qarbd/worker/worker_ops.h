@@ -53,7 +53,7 @@ struct worker_ops {
 	 * the decider. A read must run after a write that is pending with it. */
 	void (*serve)(struct worker *w);
 
-	/* These may be NULL. */
+	/* These may be nullptr. */
 	/* Replaces the rule that an arbiter keeps its disk.  returns: RC_OK, or an error. */
 	enum rc (*admit)(struct worker *w, const struct disk_header *h);
 	void (*discard)(struct worker *w);   /* what open() has opened is not used */
@@ -83,8 +83,9 @@ void worker_open(struct worker *w, const char *device);
 /* returns: RC_OK, or an error if another disk has been open. */
 enum rc worker_require_same_disk(struct worker *w, const struct disk_header *h);
 /* Note why the arbiter cannot be opened.  returns: rc. */
+[[gnu::format(printf, 4, 5)]]
 enum rc worker_fail(struct worker *w, enum rc rc, enum arbiter_failure failure, const char *format,
-		    ...) __attribute__((format(printf, 4, 5)));
+		    ...);
 /* Publish why the arbiter cannot be used.  in: context, the struct worker. */
 void worker_report(void *context, enum arbiter_failure failure, const char *why);
 

@@ -64,9 +64,8 @@ struct node {
 	uint8_t slots[PAIR * SLOT_SIZE];
 };
 
-static bool must_end(void *unused)
+static bool must_end(void *)
 {
-	(void)unused;
 	return shared->ending;
 }
 
@@ -126,7 +125,7 @@ static bool open_disk(struct node *n)
 	if (witness_link_open(&n->uplink, &n->header) != RC_OK)
 		return false;
 	n->uplink.uuid = n->header.facts.uuid;
-	return exchange(n, (struct transfer){ 0 });
+	return exchange(n, (struct transfer){});
 }
 
 static void count_round(struct node *n, uint64_t begin_ms)
@@ -254,9 +253,9 @@ int main(int argc, char **argv)
 	(void)sigaddset(&orders, SIGUSR1);
 	(void)sigaddset(&orders, SIGUSR2);
 	(void)sigaddset(&orders, SIGTERM);
-	(void)sigprocmask(SIG_BLOCK, &orders, NULL);
-	shared = mmap(NULL, sizeof(*shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1,
-		      0);
+	(void)sigprocmask(SIG_BLOCK, &orders, nullptr);
+	shared = mmap(nullptr, sizeof(*shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS,
+		      -1, 0);
 	(void)printf("%d\n", getpid());
 	(void)fflush(stdout);
 	if (shared == MAP_FAILED || !start_nodes(argv[1], (uint32_t)clusters * PAIR)) {
@@ -271,7 +270,7 @@ int main(int argc, char **argv)
 			shared->changes = !shared->changes;
 	}
 	shared->ending = true;
-	while (wait(NULL) > 0)
+	while (wait(nullptr) > 0)
 		continue;
 	return 0;
 }

@@ -60,10 +60,10 @@ static void check_address(const char *text)
 	struct bucket_place place, same;
 	char spelling[512];
 
-	if (bucketaddr_parse(text, &a) != NULL)
+	if (bucketaddr_parse(text, &a) != nullptr)
 		return;
 	if (!bucketaddr_format(&a, spelling, sizeof(spelling)) ||
-	    bucketaddr_parse(spelling, &again) != NULL)
+	    bucketaddr_parse(spelling, &again) != nullptr)
 		abort();
 	bucketaddr_place(&a, &place);
 	bucketaddr_place(&again, &same);
@@ -76,7 +76,8 @@ static void check_credentials(char *text, size_t size, bool sas)
 {
 	static struct storekey key;
 
-	if (storekey_parse(text, size, &(struct storekey_use){ "votes", "nas", sas }, &key) != NULL)
+	if (storekey_parse(text, size, &(struct storekey_use){ "votes", "nas", sas }, &key) !=
+	    nullptr)
 		return;
 	check_word(key.id);
 	check_word(key.secret);
@@ -87,7 +88,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	uint8_t *copy = calloc(1, size + 4);
 
-	if (copy == NULL)
+	if (copy == nullptr)
 		abort();
 	check_object(data, size);
 	check_reply(data, size);

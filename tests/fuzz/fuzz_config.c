@@ -25,7 +25,7 @@ static void check_line(const char *line, size_t size)
 {
 	size_t length = strnlen(line, size);
 
-	if (length == 0 || length == size || memchr(line, '\n', length) != NULL)
+	if (length == 0 || length == size || memchr(line, '\n', length) != nullptr)
 		abort();
 }
 
@@ -44,7 +44,7 @@ static void check_items(void)
 		const struct config_item *k = &items.item[i];
 
 		/* A section's name may hold what a key's cannot. */
-		if (strchr(k->key, ':') != NULL)
+		if (strchr(k->key, ':') != nullptr)
 			return;
 		at += (size_t)snprintf(text + at, sizeof(text) - at, "%s:%s\n", k->key, k->value);
 	}

@@ -18,7 +18,7 @@ static void check_round_trip(const uint8_t *before, const uint8_t *now, size_t s
 	uint8_t *delta = malloc(DELTA_SIZE_MAX(size));
 	uint8_t *copy = malloc(size);
 
-	if (delta == NULL || copy == NULL)
+	if (delta == nullptr || copy == nullptr)
 		abort();
 	memcpy(copy, before, size);
 	if (!delta_apply(copy, size, delta, delta_encode(before, now, size, delta)) ||
@@ -31,7 +31,7 @@ static void check_round_trip(const uint8_t *before, const uint8_t *now, size_t s
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static const uint8_t zeros[4096];
-	uint8_t block[sizeof(zeros)] = { 0 };
+	uint8_t block[sizeof(zeros)] = {};
 
 	if (delta_apply(block, sizeof(block), data, size))
 		check_round_trip(zeros, block, sizeof(block));

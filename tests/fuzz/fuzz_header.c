@@ -31,7 +31,7 @@ static void check(const uint8_t *block)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	uint8_t copies[2 * HEADWIRE_SIZE] = { 0 };
+	uint8_t copies[2 * HEADWIRE_SIZE] = {};
 	struct disk_header h;
 
 	memcpy(copies, data, size < sizeof(copies) ? size : sizeof(copies));
@@ -43,6 +43,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		bytes_store_u32(block + HEAD_AT_SUM, crc32c_sum(block, HEAD_AT_SUM));
 		check(block);
 	}
-	(void)!headwire_choose(copies, &h);
+	(void)headwire_choose(copies, &h);
 	return 0;
 }

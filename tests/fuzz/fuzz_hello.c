@@ -31,38 +31,30 @@ cs_error_t cpg_initialize(cpg_handle_t *handle, cpg_callbacks_t *callbacks)
 	return CS_OK;
 }
 
-cs_error_t cpg_join(cpg_handle_t handle, const struct cpg_name *group)
+cs_error_t cpg_join(cpg_handle_t, const struct cpg_name *)
 {
-	(void)handle;
-	(void)group;
 	return CS_OK;
 }
 
-cs_error_t cpg_finalize(cpg_handle_t handle)
+cs_error_t cpg_finalize(cpg_handle_t)
 {
-	(void)handle;
 	return CS_OK;
 }
 
-cs_error_t cpg_fd_get(cpg_handle_t handle, int *fd)
+cs_error_t cpg_fd_get(cpg_handle_t, int *fd)
 {
-	(void)handle;
 	*fd = -1;
 	return CS_OK;
 }
 
-cs_error_t cpg_dispatch(cpg_handle_t handle, cs_dispatch_flags_t types)
+cs_error_t cpg_dispatch(cpg_handle_t, cs_dispatch_flags_t)
 {
-	(void)handle;
-	(void)types;
 	return CS_OK;
 }
 
-cs_error_t cpg_mcast_joined(cpg_handle_t handle, cpg_guarantee_t guarantee,
-			    const struct iovec *iovec, unsigned int iov_len)
+cs_error_t cpg_mcast_joined(cpg_handle_t, cpg_guarantee_t, const struct iovec *iovec,
+			    unsigned int iov_len)
 {
-	(void)handle;
-	(void)guarantee;
 	if (iov_len != 1 || iovec->iov_len > sizeof(sent))
 		abort();
 	memcpy(sent, iovec->iov_base, iovec->iov_len);
@@ -70,28 +62,24 @@ cs_error_t cpg_mcast_joined(cpg_handle_t handle, cpg_guarantee_t guarantee,
 	return CS_OK;
 }
 
-enum rc corocall_result(const char *call, unsigned int error)
+enum rc corocall_result(const char *, unsigned int error)
 {
-	(void)call;
 	return error == CS_OK ? RC_OK : RC_AGAIN;
 }
 
-enum rc peer_name_check(const char *name)
+enum rc peer_name_check(const char *)
 {
-	(void)name;
 	return RC_OK;
 }
 
-static void take(const struct hello_record *r, void *user)
+static void take(const struct hello_record *r, void *)
 {
-	(void)user;
 	taken = *r;
 	was_taken = true;
 }
 
-static void take_pair(const struct pair_heard *heard, void *user)
+static void take_pair(const struct pair_heard *heard, void *)
 {
-	(void)user;
 	pair_taken = heard->hello;
 	was_taken = true;
 }
@@ -100,7 +88,7 @@ static void take_pair(const struct pair_heard *heard, void *user)
 static bool delivered(uint8_t *message, size_t size, uint32_t sender)
 {
 	was_taken = false;
-	deliver(1, NULL, sender, 0, message, size);
+	deliver(1, nullptr, sender, 0, message, size);
 	return was_taken;
 }
 
@@ -132,14 +120,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	uint8_t *message;
 
-	if (deliver == NULL && cpg_messages_connect(take, NULL) != RC_OK)
+	if (deliver == nullptr && cpg_messages_connect(take, nullptr) != RC_OK)
 		abort();
 	cpg_messages_take_pair(take_pair);
 	if (size > HELLO_SIZE_MAX)
 		size = HELLO_SIZE_MAX;
 	/* Allocate the exact size, so that a read past the end is detected. */
 	message = malloc(size ? size : 1);
-	if (message == NULL)
+	if (message == nullptr)
 		return 0;
 	memcpy(message, data, size);
 	check(message, size);

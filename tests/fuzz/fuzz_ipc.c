@@ -3,8 +3,8 @@
 #include "message.h"
 #include "wire/ipcwire.h"
 
-_Static_assert((size_t)IPCWIRE_RESPONSE_SIZE <= MESSAGE_SIZE_MAX,
-	       "message_again holds every message");
+static_assert((size_t)IPCWIRE_RESPONSE_SIZE <= MESSAGE_SIZE_MAX,
+	      "message_again holds every message");
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -25,9 +25,8 @@ static struct {
 	struct dialogue_export export;
 } run;
 
-bool channel_receive(struct channel *c, void *data, size_t size)
+bool channel_receive(struct channel *, void *data, size_t size)
 {
-	(void)c;
 	if (size > run.left)
 		return false;
 	memcpy(data, run.input, size);
@@ -37,12 +36,11 @@ bool channel_receive(struct channel *c, void *data, size_t size)
 }
 
 /* The comparison lets the sanitizers see every byte that leaves. */
-bool channel_send(struct channel *c, const void *data, size_t size)
+bool channel_send(struct channel *, const void *data, size_t size)
 {
 	static uint8_t copy[NBDWIRE_REPLY_SIZE + DIALOGUE_PAYLOAD_MAX];
 	static int (*volatile compare)(const void *, const void *, size_t) = memcmp;
 
-	(void)c;
 	CHECK(size != 0 && size <= sizeof(copy));
 	memcpy(copy, data, size);
 	CHECK(compare(copy, data, size) == 0);
@@ -52,7 +50,7 @@ bool channel_send(struct channel *c, const void *data, size_t size)
 
 bool channel_start_tls(struct channel *c)
 {
-	CHECK(c->login != NULL && !c->secure && !run.open);
+	CHECK(c->login != nullptr && !c->secure && !run.open);
 	c->secure = !run.login_fails;
 	return c->secure;
 }
@@ -60,13 +58,13 @@ bool channel_start_tls(struct channel *c)
 /* The first letter of the name selects the kind of export. */
 static bool export_open(const struct channel *c, const char *name, struct dialogue_export *e)
 {
-	CHECK(!run.open && (c->login == NULL || c->secure) && strlen(name) <= NBDWIRE_TEXT_MAX);
+	CHECK(!run.open && (c->login == nullptr || c->secure) && strlen(name) <= NBDWIRE_TEXT_MAX);
 	if (name[0] == 'm')
 		return false;
 	e->handle = &run;
 	e->size = name[0] == 'n' ? UINT64_C(1) << 41 : 65536;
 	e->read_only = name[0] == 'r';
-	e->refusal = name[0] == 'x' ? name : NULL;
+	e->refusal = name[0] == 'x' ? name : nullptr;
 	run.export = *e;
 	run.open = true;
 	return true;
@@ -82,7 +80,7 @@ static int check_range(const void *handle, uint32_t size, uint64_t offset)
 {
 	static const int errors[] = { 0, 0, EPERM, EINVAL, ENOSPC, ESHUTDOWN, ENOMEM, EROFS };
 
-	CHECK(handle == &run && run.open && run.export.refusal == NULL);
+	CHECK(handle == &run && run.open && run.export.refusal == nullptr);
 	CHECK(size != 0 && size <= DIALOGUE_PAYLOAD_MAX);
 	CHECK(offset < run.export.size && offset + size <= run.export.size);
 	return errors[offset % 8];

@@ -13,7 +13,7 @@ static enum rc decode_copy(const uint8_t *data, size_t size, struct qnet_reply *
 	uint8_t *copy = malloc(size != 0 ? size : 1);
 	enum rc rc;
 
-	if (copy == NULL)
+	if (copy == nullptr)
 		abort();
 	memcpy(copy, data, size);
 	rc = qnetwire_decode(copy, size, reply, used);

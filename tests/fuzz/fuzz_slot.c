@@ -43,7 +43,7 @@ static void check(const uint8_t *read)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	uint8_t copies[2 * SLOTWIRE_SIZE] = { 0 };
+	uint8_t copies[2 * SLOTWIRE_SIZE] = {};
 	uint8_t uuid[UUID_SIZE];
 	struct slot_read chosen;
 	uint64_t fingerprint;

@@ -85,7 +85,7 @@ static void check_snapshot(const char *text, size_t length)
 	uint8_t second[SNAPSHOT_SIZE];
 	size_t written;
 
-	if (data == NULL)
+	if (data == nullptr)
 		return;
 	data += strlen(key);
 	length -= (size_t)(data - text);

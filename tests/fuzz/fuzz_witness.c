@@ -22,7 +22,7 @@ static void check_export(const char *text)
 		return;
 	exportname_format(&e, again);
 	/* Nothing that leads out of a directory. */
-	if (strcmp(text, again) != 0 || e.cluster[0] == '.' || strchr(e.cluster, '/') != NULL)
+	if (strcmp(text, again) != 0 || e.cluster[0] == '.' || strchr(e.cluster, '/') != nullptr)
 		abort();
 }
 
@@ -32,11 +32,11 @@ static void check_address(const char *text)
 	char twice[2 * TEXT_SIZE];
 	struct witness_address a;
 
-	if (witnessaddr_parse(text, &a) != NULL)
+	if (witnessaddr_parse(text, &a) != nullptr)
 		return;
 	if (a.host_count == 0 || !witnessaddr_format(&a, again, sizeof(again)) ||
-	    witnessaddr_parse(again, &a) != NULL || !witnessaddr_format(&a, twice, sizeof(twice)) ||
-	    strcmp(again, twice) != 0)
+	    witnessaddr_parse(again, &a) != nullptr ||
+	    !witnessaddr_format(&a, twice, sizeof(twice)) || strcmp(again, twice) != 0)
 		abort();
 }
 

@@ -5,7 +5,6 @@
  *
  * usage: fuzz_NAME FILE...
  */
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,7 +22,7 @@ static bool replay_file(const char *path)
 	size_t size;
 	bool is_whole;
 
-	if (file == NULL)
+	if (file == nullptr)
 		return false;
 	size = fread(buffer, 1, sizeof(buffer), file);
 	is_whole = feof(file) != 0;
@@ -32,7 +31,7 @@ static bool replay_file(const char *path)
 		return false;
 	/* With a copy of the exact size, the sanitizer notices a read beyond the end. */
 	input = malloc(size);
-	if (input == NULL)
+	if (input == nullptr)
 		return false;
 	memcpy(input, buffer, size);
 	LLVMFuzzerTestOneInput(input, size);

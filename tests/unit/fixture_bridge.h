@@ -26,9 +26,8 @@ static inline void add_node(uint32_t node_id, const char *name)
 
 /* A bridge of node 1 in a cluster of three nodes. It is connected to everything and has no
  * orders. */
-static inline int setup(void **state)
+static inline int setup(void **)
 {
-	(void)state;
 	now_ms = START_MS;
 	memset(&facts, 0, sizeof(facts));
 	memset(&answer, 0, sizeof(answer));

@@ -48,10 +48,9 @@ bool __real_proc_start_thread(void *(*run)(void *user), void *user, size_t stack
 bool __wrap_proc_start_thread(void *(*run)(void *user), void *user, size_t stack_size);
 
 /* Whatever the name, no request leaves this machine. */
-int __wrap_getaddrinfo(const char *host, const char *service, const struct addrinfo *hints,
+int __wrap_getaddrinfo(const char *, const char *service, const struct addrinfo *hints,
 		       struct addrinfo **list)
 {
-	(void)host;
 	return world->no_names ? EAI_NONAME : __real_getaddrinfo("127.0.0.1", service, hints, list);
 }
 
@@ -99,11 +98,10 @@ static inline void use_address(const char *bucket)
 	memcpy(config.arbiter[0].device, target, sizeof(target));
 }
 
-static inline int begin(void **state)
+static inline int begin(void **)
 {
-	(void)state;
-	world = mmap(NULL, sizeof(*world), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1,
-		     0);
+	world = mmap(nullptr, sizeof(*world), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS,
+		     -1, 0);
 	assert_true(world != MAP_FAILED);
 	mock_start();
 	fixture_path(".", folder);
@@ -122,24 +120,23 @@ static inline void kill_worker(void)
 {
 	if (child > 0) {
 		(void)kill(child, SIGKILL);
-		(void)waitpid(child, NULL, 0);
+		(void)waitpid(child, nullptr, 0);
 	}
 	child = 0;
 }
 
-static inline int end(void **state)
+static inline int end(void **)
 {
-	(void)state;
 	kill_worker();
 	mock_stop();
-	assert_true(mutant_select(NULL));
+	assert_true(mutant_select(nullptr));
 	return 0;
 }
 
 static inline int init(void)
 {
 	return call(disk_main, "disk", "init", "--force", "--while-running", "--label", "b",
-		    "--config", conf, target, NULL);
+		    "--config", conf, target, nullptr);
 }
 
 /* The trial takes seconds, so most stories begin with the objects of one earlier init. */

@@ -13,7 +13,7 @@ static inline const struct problem *find(const struct health *h, const char *cod
 	for (uint32_t i = 0; i < h->problem_count; i++)
 		if (strcmp(problem_types[h->problems[i]->id].code, code) == 0)
 			return h->problems[i];
-	return NULL;
+	return nullptr;
 }
 
 static inline const struct health *assert_first(const char *code, const char *remedy)
@@ -22,7 +22,7 @@ static inline const struct health *assert_first(const char *code, const char *re
 
 	assert_int_not_equal(h->problem_count, 0);
 	assert_string_equal(problem_types[h->problems[0]->id].code, code);
-	if (strstr(h->problems[0]->remedy.text, remedy) == NULL)
+	if (strstr(h->problems[0]->remedy.text, remedy) == nullptr)
 		fail_msg("the remedy of %s is: %s", code, h->problems[0]->remedy.text);
 	return h;
 }

@@ -12,13 +12,13 @@ struct issued {
 	gnutls_x509_privkey_t key;
 };
 
-/* in: issuer, NULL for a CA; names, a DNS name, or NULL for the addresses ::1 and fe80::1 and
+/* in: issuer, nullptr for a CA; names, a DNS name, or nullptr for the addresses ::1 and fe80::1 and
  * 127.0.0.1; days, until it expires. */
 static inline struct issued issue(const struct issued *issuer, const char *name, int days)
 {
 	static const uint8_t six[][16] = { { [15] = 1 }, { 0xfe, 0x80, [15] = 1 } };
-	const char *subject = issuer == NULL ? name : "leaf";
-	time_t now = time(NULL);
+	const char *subject = issuer == nullptr ? name : "leaf";
+	time_t now = time(nullptr);
 	struct issued i;
 	int rc = gnutls_x509_crt_init(&i.certificate) | gnutls_x509_privkey_init(&i.key);
 	gnutls_x509_crt_t c = i.certificate;
@@ -30,16 +30,16 @@ static inline struct issued issue(const struct issued *issuer, const char *name,
 					    (unsigned int)strlen(subject));
 	rc |= gnutls_x509_crt_set_activation_time(c, now - 1000000);
 	rc |= gnutls_x509_crt_set_expiration_time(c, now + (time_t)days * 86400);
-	rc |= gnutls_x509_crt_set_basic_constraints(c, issuer == NULL, -1);
-	if (name != NULL)
+	rc |= gnutls_x509_crt_set_basic_constraints(c, issuer == nullptr, -1);
+	if (name != nullptr)
 		rc |= gnutls_x509_crt_set_subject_alt_name(c, GNUTLS_SAN_DNSNAME, name,
 							   (unsigned int)strlen(name), 0);
-	for (int k = 0; k < 3 && name == NULL; k++)
+	for (int k = 0; k < 3 && name == nullptr; k++)
 		rc |= gnutls_x509_crt_set_subject_alt_name(
 			c, GNUTLS_SAN_IPADDRESS, k < 2 ? six[k] : (const uint8_t *)"\x7f\0\0\1",
 			k < 2 ? 16 : 4, GNUTLS_FSAN_APPEND);
-	rc |= gnutls_x509_crt_sign2(c, (issuer != NULL ? issuer : &i)->certificate,
-				    (issuer != NULL ? issuer : &i)->key, GNUTLS_DIG_SHA256, 0);
+	rc |= gnutls_x509_crt_sign2(c, (issuer != nullptr ? issuer : &i)->certificate,
+				    (issuer != nullptr ? issuer : &i)->key, GNUTLS_DIG_SHA256, 0);
 	assert_int_equal(rc, 0);
 	return i;
 }

@@ -13,7 +13,7 @@
 
 uid_t __wrap_geteuid(void);
 void __wrap_clock_sleep_ms(uint64_t ms);
-_Noreturn void __wrap_command_exit(int exit_code);
+[[noreturn]] void __wrap_command_exit(int exit_code);
 int __wrap_isatty(int fd);
 
 uid_t __wrap_geteuid(void)
@@ -23,30 +23,29 @@ uid_t __wrap_geteuid(void)
 
 void __wrap_clock_sleep_ms(uint64_t ms)
 {
-	if (mock != NULL)
+	if (mock != nullptr)
 		mock->slept_ms += ms;
 }
 
 void __wrap_command_exit(int exit_code)
 {
 	mock_code = exit_code;
-	if (mock_exit != NULL && getpid() == mock->command)
+	if (mock_exit != nullptr && getpid() == mock->command)
 		longjmp(*mock_exit, 1);
-	(void)fflush(NULL);
+	(void)fflush(nullptr);
 	_exit(exit_code);
 }
 
-int __wrap_isatty(int fd)
+int __wrap_isatty(int)
 {
-	(void)fd;
-	return mock != NULL && mock->terminal;
+	return mock != nullptr && mock->terminal;
 }
 
 static inline void mock_reset(const char *text)
 {
-	if (mock == NULL)
-		mock = mmap(NULL, sizeof(*mock), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS,
-			    -1, 0);
+	if (mock == nullptr)
+		mock = mmap(nullptr, sizeof(*mock), PROT_READ | PROT_WRITE,
+			    MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	memset(mock, 0, sizeof(*mock));
 	for (int n = 0; n < 2; n++) {
 		mock_put(n, CTL_CONFIG, text);
@@ -54,8 +53,9 @@ static inline void mock_reset(const char *text)
 		mock_put(n, "/usr/share/qarb/corosync-qdevice.service", "Wants=qarbd.service");
 		mock_put(n, "/usr/share/qarb/corosync-qdevice.conf", "Wants=qarbd.service");
 		(void)snprintf(mock->node[n].loaded, MOCK_TEXT_SIZE, "%s", text);
-		mock->node[n].qdevice = strstr(text, "model: net") != NULL;
-		mock->node[n].qarbd = mock->node[n].enabled = strstr(text, "model: qarb") != NULL;
+		mock->node[n].qdevice = strstr(text, "model: net") != nullptr;
+		mock->node[n].qarbd = mock->node[n].enabled = strstr(text, "model: qarb") !=
+							      nullptr;
 	}
 }
 

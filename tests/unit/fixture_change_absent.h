@@ -35,18 +35,16 @@ uint32_t __wrap_disk_find_writer(const struct config *c, uint32_t arbiter,
 	return node2_writes && members_contain(nodes, 2) ? 2 : 0;
 }
 
-void __wrap_local_confirm(const struct change_options *o)
+void __wrap_local_confirm(const struct change_options *)
 {
-	(void)o;
-	if (meanwhile != NULL)
+	if (meanwhile != nullptr)
 		meanwhile();
 }
 
 struct ctl_reply __wrap_ctl_try(const struct ipc_request *q, struct ipc_response *r);
 
-struct ctl_reply __wrap_ctl_try(const struct ipc_request *q, struct ipc_response *r)
+struct ctl_reply __wrap_ctl_try(const struct ipc_request *q, struct ipc_response *)
 {
-	(void)r;
 	if (q->type != IPC_ALONE)
 		return (struct ctl_reply){ .exit_code = COMMAND_NOT_RUNNING };
 	mock->node[mock_here].decree = true;
@@ -66,7 +64,7 @@ static void begin(const char *text)
 	}
 	dead = 0;
 	node2_writes = false;
-	meanwhile = NULL;
+	meanwhile = nullptr;
 }
 
 #endif

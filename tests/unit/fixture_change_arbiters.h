@@ -21,26 +21,25 @@ bool __wrap_round_trip_measure(const struct config *c, uint32_t arbiter,
 const char *__wrap_find_qnetd_why_unreachable(const char *host, const char *port);
 struct qnetd_trial __wrap_find_qnetd_try(const struct config *c);
 
-struct qnetd_trial __wrap_find_qnetd_try(const struct config *c)
+struct qnetd_trial __wrap_find_qnetd_try(const struct config *)
 {
-	(void)c;
 	if (mock->no_qnetd)
 		return (struct qnetd_trial){ FAILURE_NO_ANSWER, "no answer" };
 	if (mock->no_certificate && mock_here == 1)
 		return (struct qnetd_trial){ FAILURE_NO_KEY, "the certificate is missing" };
-	return (struct qnetd_trial){ FAILURE_NONE, NULL };
+	return (struct qnetd_trial){ FAILURE_NONE, nullptr };
 }
 
 const char *__wrap_find_qnetd_why_unreachable(const char *host, const char *port)
 {
 	(void)host, (void)port;
-	return mock->no_qnetd ? "Connection refused" : NULL;
+	return mock->no_qnetd ? "Connection refused" : nullptr;
 }
 
 bool __wrap_round_trip_measure(const struct config *c, uint32_t arbiter, struct disk_latency *reads)
 {
 	(void)c, (void)arbiter;
-	*reads = (struct disk_latency){ 0 };
+	*reads = (struct disk_latency){};
 	disk_probe_add(reads, mock->node[mock_here].line_us);
 	return true;
 }
@@ -51,7 +50,7 @@ static inline bool mock_has_key(const char *host)
 	char path[CREDENTIALS_PATH_SIZE];
 
 	(void)snprintf(path, sizeof(path), CREDENTIALS_DIR "/%.2s.psk", host);
-	return mock_text(mock_here, path) != NULL &&
+	return mock_text(mock_here, path) != nullptr &&
 	       strcmp(mock_text(mock_here, path), "wrong") != 0;
 }
 
@@ -63,10 +62,9 @@ void __wrap_access_use_config(const struct config *c)
 	mock_config = *c;
 }
 
-enum rc __wrap_access_open(struct access *io, const char *path, enum access_mode mode)
+enum rc __wrap_access_open(struct access *io, const char *path, enum access_mode)
 {
-	(void)mode;
-	io->ops = NULL;
+	io->ops = nullptr;
 	mock->node[mock_here].logins++;
 	for (uint32_t i = 0; i < mock_config.policy.arbiter_count; i++)
 		if (strcmp(mock_config.arbiter[i].device, path) == 0 &&
@@ -100,7 +98,7 @@ void __wrap_disk_prepare(const struct config *c, uint32_t arbiter, enum disk_pur
 	if (purpose != DISK_RESET_OWN && purpose != DISK_RETIRE_OWN)
 		return;
 	for (int n = 0; n < 2; n++)
-		if (mock_votes(n) && strstr(mock->node[n].loaded, host) != NULL)
+		if (mock_votes(n) && strstr(mock->node[n].loaded, host) != nullptr)
 			mock_violate("an arbiter is initialised while qarbd uses it");
 	if (!mock_change(a->device))
 		COMMAND_FAIL(COMMAND_FAILED, "planted");

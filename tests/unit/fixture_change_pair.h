@@ -20,7 +20,7 @@
 	"  }\n }\n"
 
 #define run(command, ...)                                                                          \
-	mock_run(command##_main, (const char *const[]){ #command, __VA_ARGS__, NULL })
+	mock_run(command##_main, (const char *const[]){ #command, __VA_ARGS__, nullptr })
 
 static const char two_node[] = FILE_OF(PAIR, TWO_NODE);
 static const char qdevice[] = FILE_OF(PAIR, MODEL_NET);

@@ -23,7 +23,7 @@ static inline void mock_systemctl(struct mock_node *n, const char *verb, const c
 
 	/* The stand-in starts qarbd instead. */
 	if (qdevice && strcmp(verb, "start") == 0 &&
-	    strstr(mock_unit(mock_here), "Wants=") != NULL) {
+	    strstr(mock_unit(mock_here), "Wants=") != nullptr) {
 		n->qarbd |= !n->masked && !n->qdevice;
 		return;
 	}
@@ -39,11 +39,11 @@ static inline void mock_systemctl(struct mock_node *n, const char *verb, const c
 		n->decree = false;
 	if (qarbd && strcmp(verb, "restart") == 0)
 		n->qarbd = true;
-	if (qarbd && strstr(verb, "start") != NULL)
-		n->parked = mock_text(mock_here, PARKMARK) != NULL;
-	if (qarbd && strstr(verb, "mask") != NULL)
+	if (qarbd && strstr(verb, "start") != nullptr)
+		n->parked = mock_text(mock_here, PARKMARK) != nullptr;
+	if (qarbd && strstr(verb, "mask") != nullptr)
 		n->masked = strcmp(verb, "mask") == 0;
-	if (qarbd && strstr(verb, "able") != NULL)
+	if (qarbd && strstr(verb, "able") != nullptr)
 		n->enabled = strcmp(verb, "enable") == 0;
 }
 
@@ -51,7 +51,7 @@ static inline void mock_program(const char *const argv[])
 {
 	struct mock_node *n = &mock->node[mock_here];
 
-	if (strcmp(argv[0], "systemctl") == 0 && argv[2] != NULL)
+	if (strcmp(argv[0], "systemctl") == 0 && argv[2] != nullptr)
 		mock_systemctl(n, argv[1], argv[2]);
 	if (strcmp(argv[0], "crm_attribute") == 0)
 		*(strcmp(argv[2], "maintenance-mode") == 0
@@ -97,8 +97,8 @@ static inline int mock_cmap(char **output)
 		if (in.mark == ':')
 			lines = text_make("%s%s (str) = %s\n", lines, in.path,
 					  config_find(&items, in.path));
-	return mock_answer(output, text_make("%s%s", lines, mock->cmap != NULL ? mock->cmap : ""),
-			   0);
+	return mock_answer(output,
+			   text_make("%s%s", lines, mock->cmap != nullptr ? mock->cmap : ""), 0);
 }
 
 /* A program that changes something.  returns: its exit code. */
@@ -112,7 +112,7 @@ static inline int mock_attempt(const char *const argv[], const char *line, char 
 		return mock_answer(output, "one line\nanother line\n", 1);
 	*output = strdup("planted");
 	if (strcmp(argv[0], "cp") == 0 &&
-	    (mock_text(mock_here, argv[1]) == NULL || mock_is_frozen(argv[2])))
+	    (mock_text(mock_here, argv[1]) == nullptr || mock_is_frozen(argv[2])))
 		return 1;
 	if (!mock_change(line))
 		return 1;
@@ -136,11 +136,12 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		{ "env CIB_file=/var/lib/pacemaker/cib/cib.xml crm_attribute --query", true,
 		  timeout },
 		{ "crm_attribute --query", true, mock->maintenance ? "true\n" : "false\n" },
-		{ "cibadmin --query --scope", mock->cib != NULL,
-		  mock->cib != NULL ? mock->cib : "" },
+		{ "cibadmin --query --scope", mock->cib != nullptr,
+		  mock->cib != nullptr ? mock->cib : "" },
 		{ "corosync -t", true, "" },
 		{ "cibadmin", mock->agents, "" },
-		{ "corosync-quorumtool -l", true, mock->vote_list != NULL ? mock->vote_list : "" },
+		{ "corosync-quorumtool -l", true,
+		  mock->vote_list != nullptr ? mock->vote_list : "" },
 		{ "qarb-check gateway", mock->node[mock_here].router_answers, "0 of 1 answer\n" },
 		{ "systemctl is-active", mock->node[mock_here].qarbd, "" },
 		{ "systemctl is-failed", mock->node[mock_here].failed, "" },
@@ -153,13 +154,13 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 	};
 	char line[512] = "";
 
-	if (o->function != NULL)
+	if (o->function != nullptr)
 		return mock_call(argv, o, output);
 	if (strcmp(argv[0], "ssh") == 0)
 		return mock_ssh(argv, o, output);
 	if (strcmp(argv[0], "ls") == 0)
 		return mock_list(argv[1], output);
-	for (int i = 0; argv[i] != NULL; i++)
+	for (int i = 0; argv[i] != nullptr; i++)
 		(void)snprintf(line + strlen(line), sizeof(line) - strlen(line), "%s ", argv[i]);
 	for (size_t i = 0; i < ARRAY_SIZE(queries); i++)
 		if (strncmp(line, queries[i].line, strlen(queries[i].line)) == 0) {
@@ -179,21 +180,21 @@ enum rc __wrap_corosync_conf_load(const char *path, char **text, size_t *size, c
 	if (strcmp(path, "/proc/7/comm") == 0)
 		found = "corosync-qdevic\n";
 	(void)snprintf(error, n, "%s: not found", path);
-	*text = found != NULL ? strdup(found) : NULL;
-	*size = found != NULL ? strlen(found) : 0;
-	return found != NULL ? RC_OK : RC_NOTFOUND;
+	*text = found != nullptr ? strdup(found) : nullptr;
+	*size = found != nullptr ? strlen(found) : 0;
+	return found != nullptr ? RC_OK : RC_NOTFOUND;
 }
 
 static inline long mock_version(const char *text)
 {
-	return strtol(strstr(text, "config_version:") + 15, NULL, 10);
+	return strtol(strstr(text, "config_version:") + 15, nullptr, 10);
 }
 
 bool __wrap_local_write(const char *path, const char *text, unsigned int mode)
 {
 	bool pve = strcmp(path, MOCK_PVE) == 0;
 
-	if (strstr(text, MOCK_SECRET) != NULL && mode != 0600)
+	if (strstr(text, MOCK_SECRET) != nullptr && mode != 0600)
 		mock_violate("others can read a key");
 	if (!mock_change(path) || mock_is_frozen(path))
 		return false;
@@ -206,15 +207,14 @@ bool __wrap_local_write(const char *path, const char *text, unsigned int mode)
 	return true;
 }
 
-int __wrap_access(const char *path, int mode)
+int __wrap_access(const char *path, int)
 {
-	(void)mode;
-	return mock != NULL && mock_text(mock_here, path) != NULL ? 0 : -1;
+	return mock != nullptr && mock_text(mock_here, path) != nullptr ? 0 : -1;
 }
 
 const char *__wrap_writable_why_not(const char *path)
 {
-	return mock_is_frozen(path) ? text_make("%s cannot be written", path) : NULL;
+	return mock_is_frozen(path) ? text_make("%s cannot be written", path) : nullptr;
 }
 
 #endif

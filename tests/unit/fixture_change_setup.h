@@ -17,7 +17,7 @@
 	FILE_WITH(" device {\n  model: qarb\n  timeout: 1125\n  sync_timeout: 2250\n"              \
 		  "  qarb {\n" arbiters "  }\n }\n")
 
-#define setup(...) mock_run(setup_main, (const char *const[]){ "setup", __VA_ARGS__, NULL })
+#define setup(...) mock_run(setup_main, (const char *const[]){ "setup", __VA_ARGS__, nullptr })
 
 static const char two_node[] = FILE_WITH(" two_node: 1\n");
 static const char qdevice[] = FILE_WITH(
@@ -41,8 +41,8 @@ static inline bool is_as_before(const char *text)
 		       strcmp(n->loaded, text) == 0 && !n->masked &&
 		       n->qarbd == (text == one_witness) && n->enabled == n->qarbd &&
 		       n->qdevice == (text == qdevice) &&
-		       mock_text(i, NODE_SAVED "/old.conf") == NULL &&
-		       mock_text(i, CREDENTIALS_DIR "/w3.psk") == NULL;
+		       mock_text(i, NODE_SAVED "/old.conf") == nullptr &&
+		       mock_text(i, CREDENTIALS_DIR "/w3.psk") == nullptr;
 	}
 	return good;
 }
@@ -54,10 +54,10 @@ static inline bool is_done(void)
 	for (int i = 0; i < 2; i++) {
 		const struct mock_node *n = &mock->node[i];
 
-		good = good && mock_votes(i) && strstr(n->loaded, "w3") != NULL && n->enabled &&
+		good = good && mock_votes(i) && strstr(n->loaded, "w3") != nullptr && n->enabled &&
 		       strcmp(mock_text(i, CTL_CONFIG), mock->node[0].loaded) == 0 && !n->qdevice &&
-		       mock_text(i, NODE_SAVED "/old.conf") == NULL &&
-		       mock_text(i, CREDENTIALS_DIR "/w3.psk") != NULL;
+		       mock_text(i, NODE_SAVED "/old.conf") == nullptr &&
+		       mock_text(i, CREDENTIALS_DIR "/w3.psk") != nullptr;
 	}
 	return good;
 }

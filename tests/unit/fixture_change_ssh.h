@@ -9,7 +9,7 @@ static inline int mock_count(const char *const argv[])
 {
 	int count = 0;
 
-	while (argv[count] != NULL)
+	while (argv[count] != nullptr)
 		count++;
 	return count;
 }
@@ -53,7 +53,7 @@ static inline int mock_remote(const char *const argv[], int input_fd, char **out
 	const struct child_options o = { .function = step_main, .input_fd = input_fd };
 	int code;
 
-	for (int i = 0; argv[i] != NULL; i++)
+	for (int i = 0; argv[i] != nullptr; i++)
 		if (argv[i][0] == 0 || argv[i][strspn(argv[i], LETTERS_AND_DIGITS "/._-")] != 0)
 			mock_violate("a word for ssh would need quotes");
 	if (strcmp(argv[0], "cat") == 0)
@@ -77,13 +77,13 @@ static inline int mock_remote(const char *const argv[], int input_fd, char **out
 static inline int mock_shell(const char *user, const char *const argv[], int input_fd,
 			     char **output)
 {
-	const char *chatter = mock->chatter != NULL ? mock->chatter : "";
+	const char *chatter = mock->chatter != nullptr ? mock->chatter : "";
 	bool echo = strcmp(argv[0], "echo") == 0 && strcmp(argv[1], ";") == 0;
 	char *printed;
 	bool sudo;
 	int code;
 
-	if (mock->forced_output != NULL)
+	if (mock->forced_output != nullptr)
 		return mock_answer(output, mock->forced_output, mock->forced_code);
 	argv += echo ? 2 : 0;
 	sudo = strcmp(argv[0], "sudo") == 0 && strcmp(argv[1], "-n") == 0;
@@ -108,7 +108,7 @@ static inline bool mock_ssh_connects(const char *host)
 
 static inline int mock_ssh(const char *const argv[], const struct child_options *o, char **output)
 {
-	const char *user = mock->ssh_config_user != NULL ? mock->ssh_config_user : "root";
+	const char *user = mock->ssh_config_user != nullptr ? mock->ssh_config_user : "root";
 
 	if (strcmp(argv[1], "-G") == 0)
 		return mock_answer(output, text_make("host x\nuser %s\nport 22\n", user), 0);
@@ -117,7 +117,7 @@ static inline int mock_ssh(const char *const argv[], const struct child_options 
 			user = argv[1];
 	if (!mock_ssh_connects(argv[1]))
 		return mock_answer(output, "ssh: No route to host\n", 255);
-	if (strcmp(user, mock->ssh_user != NULL ? mock->ssh_user : "root") != 0)
+	if (strcmp(user, mock->ssh_user != nullptr ? mock->ssh_user : "root") != 0)
 		return mock_answer(output, "Permission denied (publickey).\n", 255);
 	return mock_shell(user, argv + 2, o->input_fd, output);
 }

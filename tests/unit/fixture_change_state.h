@@ -32,7 +32,7 @@ enum mock_fault { FAULT_NONE, FAULT_FAIL, FAULT_SIGNAL, FAULT_KILL, FAULT_NODE_L
 /* A test causes a fault only at every n-th change. With LONG=1, it does so at each. */
 static inline int mock_stride(int n)
 {
-	return getenv("LONG") != NULL ? 1 : n;
+	return getenv("LONG") != nullptr ? 1 : n;
 }
 
 struct mock_file {
@@ -72,10 +72,10 @@ static struct mock {
 	bool ignores_quorum;	      /* in the CIB */
 	bool no_qnetd, no_certificate, qnetd_refuses;
 	bool one_path, no_force_gather; /* of node2 */
-	const char *cib;		/* the configuration, or NULL */
+	const char *cib;		/* the configuration, or nullptr */
 	bool older_release;		/* node2 has another release */
 	uint32_t digest;		/* of the last command without ssh */
-	const char *vote_list;		/* the members with their votes, or NULL */
+	const char *vote_list;		/* the members with their votes, or nullptr */
 	uint32_t retired;		/* a bit for the number of each witness */
 	enum storage_state storage;	/* of the first arbiter */
 	bool silent;			/* qarbd gets no answer from it, and holds the vote */
@@ -83,13 +83,13 @@ static struct mock {
 	bool corosync_hangs;		/* from the change with the number fault_at on */
 	bool vote_not_cast;		/* votequorum does not yet count the vote that qarbd has */
 	bool no_quorum;
-	const char *cmap;	 /* more lines of corosync-cmapctl, or NULL */
+	const char *cmap;	 /* more lines of corosync-cmapctl, or nullptr */
 	uint64_t slept_ms;	 /* by all processes together */
 	uint64_t reloaded_ms[2]; /* slept_ms at the first two reloads */
 	uint32_t reloads;
 	/* ssh to node2 and to the witnesses */
-	const char *ssh_config_user; /* NULL: root */
-	const char *ssh_user;	     /* the only one that can log in; NULL: root */
+	const char *ssh_config_user; /* nullptr: root */
+	const char *ssh_user;	     /* the only one that can log in; nullptr: root */
 	const char *chatter;	     /* the shell prints it before and after each command */
 	const char *forced_output;   /* a forced command prints this instead */
 	int forced_code;
@@ -113,7 +113,7 @@ static inline char *mock_text(int node, const char *path)
 	for (int i = 0; i < MOCK_FILES; i++)
 		if (strcmp(mock->node[node].file[i].path, path) == 0)
 			return mock->node[node].file[i].text;
-	return NULL;
+	return nullptr;
 }
 
 static inline void mock_put(int node, const char *path, const char *text)
@@ -136,7 +136,7 @@ static inline void mock_violate(const char *what)
 
 static inline bool mock_runs(int node)
 {
-	return mock->node[node].qarbd && strstr(mock->node[node].loaded, "model: ") != NULL;
+	return mock->node[node].qarbd && strstr(mock->node[node].loaded, "model: ") != nullptr;
 }
 
 static inline bool mock_votes(int node)
@@ -148,7 +148,7 @@ static inline bool mock_has_qnetd(int node)
 {
 	const char *text = mock->node[node].loaded;
 
-	return strstr(text, "model: net") != NULL && strstr(text, "witness") == NULL;
+	return strstr(text, "model: net") != nullptr && strstr(text, "witness") == nullptr;
 }
 
 /* returns: as `systemctl cat corosync-qdevice`, without the original unit. */
@@ -156,11 +156,11 @@ static inline const char *mock_unit(int node)
 {
 	const char *whole = mock_text(node, UNIT_WHOLE), *dropin = mock_text(node, UNIT_DROPIN);
 
-	if (dropin == NULL)
+	if (dropin == nullptr)
 		dropin = mock_text(node, MOCK_PACKAGE);
-	if (whole != NULL)
+	if (whole != nullptr)
 		return whole;
-	return dropin != NULL ? dropin : "";
+	return dropin != nullptr ? dropin : "";
 }
 
 static inline void mock_audit(void)
@@ -172,20 +172,20 @@ static inline void mock_audit(void)
 			mock_violate("qarbd and corosync-qdevice run on one node");
 		if (mock_votes(0) && mock_votes(1) && mock_has_qnetd(0) != mock_has_qnetd(1))
 			mock_violate("only one node votes with the qnetd");
-		if (mock_votes(n) && (strstr(other->loaded, "two_node") != NULL ||
+		if (mock_votes(n) && (strstr(other->loaded, "two_node") != nullptr ||
 				      (other->qdevice && !mock_has_qnetd(n))))
 			mock_violate("one node has qarb's vote, and the other has quorum without");
 		if (mock_votes(0) && mock_votes(1) &&
-		    (strstr(mock->node[n].loaded, "w3") != NULL) !=
-			    (strstr(other->loaded, "w3") != NULL))
+		    (strstr(mock->node[n].loaded, "w3") != nullptr) !=
+			    (strstr(other->loaded, "w3") != nullptr))
 			mock_violate("the nodes vote with different arbiters");
 	}
 }
 
-/* in: prefix, NULL matches nothing. */
+/* in: prefix, nullptr matches nothing. */
 static inline bool mock_begins(const char *text, const char *prefix)
 {
-	return prefix != NULL && strncmp(text, prefix, strlen(prefix)) == 0;
+	return prefix != nullptr && strncmp(text, prefix, strlen(prefix)) == 0;
 }
 
 static inline bool mock_is_frozen(const char *path)

@@ -19,13 +19,9 @@ enum rc __wrap_blkdev_find_label(const char *root, const char *label,
 				 size_t size);
 
 /* The disks of this machine are not read. */
-enum rc __wrap_blkdev_find_label(const char *root, const char *label,
-				 const struct blkdev_known *known, char *found, char *other,
-				 size_t size)
+enum rc __wrap_blkdev_find_label(const char *, const char *label, const struct blkdev_known *,
+				 char *found, char *other, size_t)
 {
-	(void)root;
-	(void)known;
-	(void)size;
 	found[0] = other[0] = 0;
 	return strcmp(label, "on-no-disk") == 0 ? RC_NOTFOUND : RC_OK;
 }
@@ -52,7 +48,7 @@ static inline const char *unless(const char *text, bool here, const char *good)
 		text += strspn(text, " \n");
 		if (strncmp(text, good, length) == 0)
 			return "";
-		if (here && strpbrk(text, "{}\n") != NULL && strpbrk(text, "{}\n")[0] != '\n')
+		if (here && strpbrk(text, "{}\n") != nullptr && strpbrk(text, "{}\n")[0] != '\n')
 			break;
 		text += strcspn(text, "\n");
 	}
@@ -99,14 +95,14 @@ static inline void write_sections(const char *totem, const char *device, const c
 
 static inline int check(void)
 {
-	return call(check_main, "check", "--config", conf, NULL);
+	return call(check_main, "check", "--config", conf, nullptr);
 }
 
 static inline uint32_t lines_of(const char *text)
 {
 	uint32_t n = 0;
 
-	for (; (text = strchr(text, '\n')) != NULL; text++)
+	for (; (text = strchr(text, '\n')) != nullptr; text++)
 		n++;
 	return n;
 }

@@ -53,7 +53,7 @@ static inline struct node_serving read_cib(const char *file, const char *const *
 	(void)snprintf(path, sizeof(path), "tests/golden/cib/%s.xml", file);
 	cib = cibxml_read(path);
 	assert_non_null(cib);
-	for (; edits != NULL && edits[0] != NULL; edits += 2)
+	for (; edits != nullptr && edits[0] != nullptr; edits += 2)
 		edit(cib->doc, edits[0], edits[1]);
 	cluster_state_read(cib, &facts);
 	cibxml_free(cib);

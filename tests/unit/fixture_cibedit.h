@@ -23,7 +23,7 @@
 
 static inline void edit_element(xmlNode *n, const char *text)
 {
-	xmlNode *added = NULL;
+	xmlNode *added = nullptr;
 	char name[64];
 
 	if (text[0] == 0) {
@@ -47,7 +47,7 @@ static inline void edit(xmlDoc *doc, const char *path, const char *text)
 	assert_false(xmlXPathNodeSetIsEmpty(found->nodesetval));
 	for (int i = 0; i < found->nodesetval->nodeNr; i++) {
 		edit_element(found->nodesetval->nodeTab[i], text);
-		found->nodesetval->nodeTab[i] = NULL;
+		found->nodesetval->nodeTab[i] = nullptr;
 	}
 	xmlXPathFreeObject(found);
 	xmlXPathFreeContext(context);

@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 static uint64_t slept_ms;
-static void (*after_sleep)(void); /* may be NULL */
+static void (*after_sleep)(void); /* may be nullptr */
 
 uint64_t __real_clock_now_us(void);
 uint64_t __wrap_clock_now_us(void);
@@ -27,7 +27,7 @@ uint64_t __wrap_clock_now_ms(void)
 void __wrap_clock_sleep_ms(uint64_t ms)
 {
 	slept_ms += ms;
-	if (after_sleep != NULL)
+	if (after_sleep != nullptr)
 		after_sleep();
 }
 

@@ -107,7 +107,7 @@ static inline void cluster_complete(struct lab *l, struct one *n)
 /* in: nodes, one bit for each index. */
 static inline void cluster_ring(struct lab *l, uint64_t nodes)
 {
-	struct members m = { 0 };
+	struct members m = {};
 
 	ring_seq += 4;
 	for (uint8_t i = slot_first(nodes); i < NODES_MAX; i = slot_next(nodes, i))
@@ -213,7 +213,7 @@ static inline void cluster_cut(uint32_t i, uint32_t k, const char *failure)
 {
 	paths[i][k].cut = true;
 	paths[i][k].failure = failure;
-	paths[i][k].code = failure != NULL ? FAILURE_NO_ANSWER : FAILURE_NONE;
+	paths[i][k].code = failure != nullptr ? FAILURE_NO_ANSWER : FAILURE_NONE;
 }
 
 /* The arbiter has another disk than the one that node index i has opened. */
@@ -242,7 +242,7 @@ static inline void cluster_ask(struct lab *l, uint32_t i, uint32_t version)
 			(void)snprintf(d->device, sizeof(d->device), "witness:w%u/web", k + 1);
 		d->storage = paths[i][k].storage;
 		d->failure_code = paths[i][k].cut ? paths[i][k].code : FAILURE_NONE;
-		if (paths[i][k].cut && paths[i][k].failure != NULL)
+		if (paths[i][k].cut && paths[i][k].failure != nullptr)
 			(void)snprintf(d->failure, sizeof(d->failure), "%s", paths[i][k].failure);
 	}
 	shown.version = version;
@@ -254,9 +254,8 @@ struct health;
 void __wrap_inquiry_ask(struct health *h);
 
 /* These nodes have no fence bridge that could be asked. */
-void __wrap_inquiry_ask(struct health *h)
+void __wrap_inquiry_ask(struct health *)
 {
-	(void)h;
 }
 
 /* What cibadmin answers. */

@@ -37,9 +37,8 @@ static const char *const good[][2] = {
 	{ "nodelist.local_node_pos", "1" },
 };
 
-static inline int start(void **state)
+static inline int start(void **)
 {
-	(void)state;
 	memset(&items, 0, sizeof(items));
 	for (size_t i = 0; i < ARRAY_SIZE(good); i++)
 		config_add(&items, good[i][0], good[i][1]);
@@ -74,7 +73,7 @@ static inline void refused(const char *begin, const char *words)
 	assert_int_equal(config_parse(&items, &config, &problems), RC_REFUSED);
 	assert_int_equal(problems.count, 1);
 	if (strncmp(problems.line[0], begin, strlen(begin)) != 0 ||
-	    strstr(problems.line[0], words) == NULL)
+	    strstr(problems.line[0], words) == nullptr)
 		fail_msg("'%s' is not '%s ... %s'", problems.line[0], begin, words);
 	assert_non_null(strstr(problems.line[0], "must be"));
 }

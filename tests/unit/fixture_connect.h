@@ -14,7 +14,7 @@
 #define KEY_B "b:ffeeddccbbaa99887766554433221100\n"
 #define KEY_C "c:0123456789abcdef0123456789abcdef\n"
 
-/* Run `qarbctl disk` with these words, ended by NULL. */
+/* Run `qarbctl disk` with these words, ended by nullptr. */
 #define disk(...) call(disk_main, "disk", __VA_ARGS__)
 
 static char node_keys[BLKDEV_PATH_SIZE];
@@ -37,13 +37,13 @@ static inline void save(const char *name, const char *text)
 	FILE *f;
 
 	(void)snprintf(path, sizeof(path), "%s", test_path(name));
-	for (char *at = path + strlen(fixture_folder); (at = strchr(at + 1, '/')) != NULL;) {
+	for (char *at = path + strlen(fixture_folder); (at = strchr(at + 1, '/')) != nullptr;) {
 		*at = 0;
 		(void)mkdir(path, 0700);
 		*at = '/';
 	}
 	f = fopen(path, "we");
-	assert_true(f != NULL && fputs(text, f) >= 0 && fclose(f) == 0);
+	assert_true(f != nullptr && fputs(text, f) >= 0 && fclose(f) == 0);
 }
 
 /* in: argv, of a server; port_word, one of its words, which gets the option for a free port.
@@ -58,13 +58,13 @@ static inline uint32_t serve(const char *const *argv, char port_word[32])
 	assert_true(pid >= 0);
 	if (pid == 0) {
 		(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-		if (getenv("WITNESS_LOG") == NULL)
+		if (getenv("WITNESS_LOG") == nullptr)
 			(void)dup2(open("/dev/null", O_WRONLY | O_CLOEXEC), 2);
 		(void)execvp(argv[0], (char *const *)(uintptr_t)argv);
 		_exit(127);
 	}
 	for (int i = 0; !witness_answers_at(port); i++) {
-		assert_int_equal(waitpid(pid, NULL, WNOHANG), 0);
+		assert_int_equal(waitpid(pid, nullptr, WNOHANG), 0);
 		assert_true(i < WITNESS_START_TRIES);
 		(void)usleep(10000);
 	}
@@ -83,7 +83,7 @@ static inline bool isolate_network(void)
 static inline uint32_t serve_witness(const char *state, const char *option)
 {
 	char program[BLKDEV_PATH_SIZE], state_word[3 * BLKDEV_PATH_SIZE], port_word[32];
-	const char *const argv[] = { program, "-f", state_word, port_word, option, NULL };
+	const char *const argv[] = { program, "-f", state_word, port_word, option, nullptr };
 
 	witness_built("qarb-witness", program);
 	(void)snprintf(state_word, sizeof(state_word), "--state=%s", test_path(state));
@@ -99,21 +99,19 @@ static inline const char *target(const char *host, uint32_t port)
 	return text;
 }
 
-static inline int connect_begin(void **state)
+static inline int connect_begin(void **)
 {
-	(void)state;
 	save("node/README", "");
 	(void)snprintf(node_keys, sizeof(node_keys), "%.200s", test_path("node"));
 	access_use_keys(node_keys);
 	return 0;
 }
 
-static inline int connect_end(void **state)
+static inline int connect_end(void **)
 {
-	(void)state;
 	while (server_count > 0) {
 		(void)kill(servers[--server_count], SIGKILL);
-		(void)waitpid(servers[server_count], NULL, 0);
+		(void)waitpid(servers[server_count], nullptr, 0);
 	}
 	return nftw(test_path(""), remove_entry, 8, FTW_DEPTH | FTW_PHYS);
 }

@@ -5,7 +5,7 @@
 
 #include "fixture_change.h"
 
-#define said(text) (strstr(mock_output, text) != NULL)
+#define said(text) (strstr(mock_output, text) != nullptr)
 #define demand(condition)                                                                          \
 	do {                                                                                       \
 		if (!(condition))                                                                  \

@@ -70,11 +70,8 @@ static inline bool fixture_folder_make(void)
 	return false;
 }
 
-static inline int remove_entry(const char *path, const struct stat *st, int type, struct FTW *walk)
+static inline int remove_entry(const char *path, const struct stat *, int, struct FTW *)
 {
-	(void)st;
-	(void)type;
-	(void)walk;
 	return remove(path);
 }
 

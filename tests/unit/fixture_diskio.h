@@ -56,12 +56,11 @@ static inline bool next(uint64_t now_ms)
 }
 
 /* A new decider, and a worker that has existed for a while. */
-static inline int start(void **state)
+static inline int start(void **)
 {
 	struct policy policy = { .hold_ms = HOLD, .poll_ms = POLL, .late_ms = LATE };
 
-	(void)state;
-	if (shm == NULL)
+	if (shm == nullptr)
 		shm = shm_create();
 	assert_non_null(shm);
 	memset(&shm->diskio[0], 0, sizeof(shm->diskio[0]));

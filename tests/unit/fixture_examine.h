@@ -38,10 +38,14 @@ bool __wrap_health_fencer_runs(void);
 uint64_t __real_clock_now_ms(void);
 uint64_t __wrap_clock_now_ms(void);
 void __wrap_detect_links(struct health *h);
-void __wrap_detect_this_node(struct health *h) __attribute__((alias("__wrap_detect_links")));
-void __wrap_detect_cib(struct health *h) __attribute__((alias("__wrap_detect_links")));
-void __wrap_detect_failed_actions(struct health *h) __attribute__((alias("__wrap_detect_links")));
-void __wrap_detect_unmanaged(struct health *h) __attribute__((alias("__wrap_detect_links")));
+[[gnu::alias("__wrap_detect_links")]]
+void __wrap_detect_this_node(struct health *h);
+[[gnu::alias("__wrap_detect_links")]]
+void __wrap_detect_cib(struct health *h);
+[[gnu::alias("__wrap_detect_links")]]
+void __wrap_detect_failed_actions(struct health *h);
+[[gnu::alias("__wrap_detect_links")]]
+void __wrap_detect_unmanaged(struct health *h);
 
 /* The clock is slow, so that no simulation times out on a busy machine. */
 uint64_t __wrap_clock_now_ms(void)
@@ -49,9 +53,8 @@ uint64_t __wrap_clock_now_ms(void)
 	return __real_clock_now_ms() / 100 + skipped_ms;
 }
 
-void __wrap_detect_links(struct health *h)
+void __wrap_detect_links(struct health *)
 {
-	(void)h;
 }
 
 bool __wrap_health_fencer_runs(void)
@@ -73,7 +76,7 @@ char *__wrap_crmcheck_state(uint32_t timeout_ms)
 	state = __real_crmcheck_state(100 * timeout_ms);
 	assert_int_equal(unlink(path) + unsetenv("CIB_file"), 0);
 	assert_non_null(state);
-	if (fence_events != NULL) {
+	if (fence_events != nullptr) {
 		const char *end = strstr(state, "<status "), *whole;
 
 		whole = text_make("%.*s<fence_history>%s</fence_history>%s", (int)(end - state),
@@ -90,10 +93,8 @@ static inline const struct health *examine(void)
 	return health_examine(&shown);
 }
 
-static inline int show_examined(int argc, char **argv)
+static inline int show_examined(int, char **)
 {
-	(void)argc;
-	(void)argv;
 	health_print(examine(), NODES_MAX);
 	return 0;
 }

@@ -10,7 +10,6 @@
 #include <grp.h>
 #include <sched.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/prctl.h>
@@ -52,7 +51,7 @@ static inline void ipc_pause(int ms)
 {
 	const struct timespec t = { .tv_sec = ms / 1000, .tv_nsec = ms % 1000 * 1000000L };
 
-	(void)nanosleep(&t, NULL);
+	(void)nanosleep(&t, nullptr);
 }
 
 /* returns: the child's pid. */
@@ -69,7 +68,7 @@ static inline pid_t ipc_spawn(void (*run)(void))
 
 static inline bool ipc_alive(pid_t pid)
 {
-	return waitpid(pid, NULL, WNOHANG) == 0;
+	return waitpid(pid, nullptr, WNOHANG) == 0;
 }
 
 /* Wait for the end of a child. returns: false if it had to be killed, or failed. */
@@ -83,7 +82,7 @@ static inline bool ipc_ended(pid_t pid)
 		ipc_pause(20);
 	}
 	(void)kill(pid, SIGKILL);
-	(void)waitpid(pid, NULL, 0);
+	(void)waitpid(pid, nullptr, 0);
 	return false;
 }
 
@@ -91,7 +90,7 @@ static inline bool ipc_ended(pid_t pid)
  * ask again for a signal at the end of its parent. */
 static inline bool ipc_become_nobody(void)
 {
-	return setgroups(0, NULL) == 0 && setgid(IPC_NOBODY) == 0 && setuid(IPC_NOBODY) == 0 &&
+	return setgroups(0, nullptr) == 0 && setgid(IPC_NOBODY) == 0 && setuid(IPC_NOBODY) == 0 &&
 	       prctl(PR_SET_PDEATHSIG, SIGKILL) == 0;
 }
 

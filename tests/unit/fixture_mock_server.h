@@ -21,27 +21,23 @@
 static qb_loop_t *mock_server_loop;
 static qb_ipcs_service_t *mock_server_service;
 static const char *mock_server_name = "qarb"; /* whose place it takes */
-/* The answer to every request, including its header; NULL: none. */
+/* The answer to every request, including its header; nullptr: none. */
 static const void *mock_server_answer;
 static size_t mock_server_answer_size;
-/* called before the answer; NULL: nothing is done */
+/* called before the answer; nullptr: nothing is done */
 static void (*mock_server_hears)(const void *data);
 static int32_t mock_server_verdict; /* -errno: every connection is refused */
 
-static int32_t mock_server_accept(qb_ipcs_connection_t *c, uid_t uid, gid_t gid)
+static int32_t mock_server_accept(qb_ipcs_connection_t *, uid_t, gid_t)
 {
-	(void)c;
-	(void)uid;
-	(void)gid;
 	return mock_server_verdict;
 }
 
-static int32_t mock_server_hear(qb_ipcs_connection_t *c, void *data, size_t size)
+static int32_t mock_server_hear(qb_ipcs_connection_t *c, void *data, size_t)
 {
-	(void)size;
-	if (mock_server_hears != NULL)
+	if (mock_server_hears != nullptr)
 		mock_server_hears(data);
-	if (mock_server_answer != NULL)
+	if (mock_server_answer != nullptr)
 		(void)qb_ipcs_response_send(c, mock_server_answer, mock_server_answer_size);
 	return 0;
 }
@@ -84,9 +80,9 @@ static inline void mock_server_serve(void)
 
 	mock_server_loop = qb_loop_create();
 	s = qb_ipcs_create(mock_server_name, 0, QB_IPC_SOCKET, &handlers);
-	if (mock_server_loop == NULL || s == NULL)
+	if (mock_server_loop == nullptr || s == nullptr)
 		_exit(1);
-	if (mock_server_answer != NULL)
+	if (mock_server_answer != nullptr)
 		qb_ipcs_enforce_buffer_size(s, (uint32_t)mock_server_answer_size);
 	mock_server_service = s;
 	qb_ipcs_poll_handlers_set(s, &poll);
@@ -126,10 +122,10 @@ static inline bool mock_server_there(pid_t pid)
 		char line[512];
 		bool found = false;
 
-		while (f != NULL && fgets(line, sizeof(line), f) != NULL)
+		while (f != nullptr && fgets(line, sizeof(line), f) != nullptr)
 			found = found ||
-				(strstr(line, name) != NULL && strstr(line, listens) != NULL);
-		if (f != NULL)
+				(strstr(line, name) != nullptr && strstr(line, listens) != nullptr);
+		if (f != nullptr)
 			(void)fclose(f);
 		if (found)
 			return true;
@@ -151,9 +147,9 @@ static inline uint32_t mock_server_descriptors(void)
 	DIR *d = opendir("/proc/self/fd");
 	uint32_t count = 0;
 
-	while (d != NULL && readdir(d) != NULL)
+	while (d != nullptr && readdir(d) != nullptr)
 		count++;
-	if (d != NULL)
+	if (d != nullptr)
 		(void)closedir(d);
 	return count;
 }
@@ -161,7 +157,7 @@ static inline uint32_t mock_server_descriptors(void)
 static inline void mock_server_end(pid_t pid)
 {
 	(void)kill(pid, SIGKILL);
-	(void)waitpid(pid, NULL, 0);
+	(void)waitpid(pid, nullptr, 0);
 }
 
 #endif

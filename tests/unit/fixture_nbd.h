@@ -39,14 +39,14 @@ static inline bool export_open(const struct channel *c, const char *name, struct
 {
 	struct test_export *t = calloc(1, sizeof(*t));
 
-	if (t == NULL)
+	if (t == nullptr)
 		return false;
 	(void)snprintf(t->name, sizeof(t->name), "%.15s", name);
 	(void)snprintf(t->refusal, sizeof(t->refusal), "refused: not for '%s'", c->key.name);
 	e->handle = t;
 	e->size = strcmp(name, "large") == 0 ? WINDOWWIRE_END : sizeof(nbd_disk);
 	e->read_only = strcmp(name, "ro") == 0;
-	e->refusal = strcmp(name, "refused") == 0 ? t->refusal : NULL;
+	e->refusal = strcmp(name, "refused") == 0 ? t->refusal : nullptr;
 	return true;
 }
 
@@ -117,10 +117,10 @@ static inline void nbd_serve(enum nbd_login login)
 		nbd_config.login = channel_login_by_key(find_key_a, why);
 	if (login == BY_CERTIFICATE)
 		nbd_config.login = channel_login_by_certificate(test_path("w"), why);
-	if (login != NO_TLS && nbd_config.login == NULL)
+	if (login != NO_TLS && nbd_config.login == nullptr)
 		_exit(1);
 	nbd_config.listener[nbd_config.listener_count++] = fd;
-	if (nbd_prepare != NULL)
+	if (nbd_prepare != nullptr)
 		nbd_prepare();
 	server_run(&nbd_config);
 }
@@ -136,7 +136,7 @@ static inline const char *nbd_log(void)
 
 static inline void await_log(const char *phrase)
 {
-	for (int ms = 0; strstr(nbd_log(), phrase) == NULL; ms += 5) {
+	for (int ms = 0; strstr(nbd_log(), phrase) == nullptr; ms += 5) {
 		if (ms > NBD_WAIT_MS)
 			fail_msg("no '%s' in the log:\n%s", phrase, nbd_log());
 		clock_sleep_ms(5);
@@ -257,7 +257,7 @@ static inline int nbd_begin(void **state)
 							 export_write };
 
 	(void)signal(SIGPIPE, SIG_IGN);
-	nbd_prepare = NULL;
+	nbd_prepare = nullptr;
 	nbd_config = (struct server_config){ .exports = &exports,
 					     .patience_ms = 10 * NBD_WAIT_MS,
 					     .waiting_max = 100,
@@ -272,7 +272,7 @@ static inline int nbd_end(void **state)
 	int ended = 0;
 
 	for (uint32_t i = 0; i < server_count; i++) {
-		siginfo_t info = { 0 };
+		siginfo_t info = {};
 
 		(void)waitid(P_PID, (id_t)servers[i], &info, WEXITED | WNOHANG | WNOWAIT);
 		ended |= info.si_pid != 0;
@@ -285,12 +285,12 @@ static inline int nbd_end(void **state)
 /* The code of the nodes gets as far as the disk, which is empty. */
 static inline void node_connects(void)
 {
-	refused(disk("dump", target("127.0.0.1", nbd_port), NULL), 1, "no quorum disk");
+	refused(disk("dump", target("127.0.0.1", nbd_port), nullptr), 1, "no quorum disk");
 }
 
 static inline void node_fails(enum arbiter_failure failure, const char *cause, const char *logged)
 {
-	refused(disk("dump", target("127.0.0.1", nbd_port), NULL), 1, cause);
+	refused(disk("dump", target("127.0.0.1", nbd_port), nullptr), 1, cause);
 	assert_int_equal(access_failure(), failure);
 	await_log(logged);
 }

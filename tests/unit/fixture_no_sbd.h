@@ -12,7 +12,7 @@ int __wrap_lstat(const char *path, struct stat *st);
 
 int __wrap_lstat(const char *path, struct stat *st)
 {
-	if (strstr(path, ".requires/sbd.service") == NULL)
+	if (strstr(path, ".requires/sbd.service") == nullptr)
 		return __real_lstat(path, st);
 	errno = ENOENT;
 	return -1;

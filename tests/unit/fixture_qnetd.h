@@ -46,7 +46,7 @@ struct client {
 };
 
 static struct {
-	const char *lacks; /* why the tests cannot run, or NULL */
+	const char *lacks; /* why the tests cannot run, or nullptr */
 	pid_t pid;
 	uint32_t clusters; /* each test has a cluster of its own */
 	struct qnet_request init;
@@ -77,8 +77,8 @@ static inline bool qnetd_isolate(void)
 	int fd;
 
 	if (unshare(CLONE_NEWNET | CLONE_NEWNS) != 0 ||
-	    mount("none", "/", "none", MS_REC | MS_PRIVATE, NULL) != 0 ||
-	    mount("tmpfs", "/run", "tmpfs", 0, NULL) != 0)
+	    mount("none", "/", "none", MS_REC | MS_PRIVATE, nullptr) != 0 ||
+	    mount("tmpfs", "/run", "tmpfs", 0, nullptr) != 0)
 		return false;
 	fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
 	done = ioctl(fd, SIOCSIFFLAGS, &loopback) == 0;
@@ -86,23 +86,22 @@ static inline bool qnetd_isolate(void)
 	return done;
 }
 
-static inline int qnetd_start(void **state)
+static inline int qnetd_start(void **)
 {
 	const char *chosen = getenv("QNETD");
-	const char *program = chosen != NULL ? chosen : "/usr/bin/corosync-qnetd";
+	const char *program = chosen != nullptr ? chosen : "/usr/bin/corosync-qnetd";
 
-	(void)state;
-	if (chosen == NULL && access(program, X_OK) != 0)
+	if (chosen == nullptr && access(program, X_OK) != 0)
 		qnetd.lacks = "needs corosync-qnetd";
 	else if (!qnetd_isolate())
 		qnetd.lacks = "needs a network namespace";
-	if (qnetd.lacks != NULL)
+	if (qnetd.lacks != nullptr)
 		return 0;
 	qnetd.pid = fork();
 	if (qnetd.pid == 0) {
 		(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
 		(void)execl(program, program, "-f", "-s", "off", "-l", "127.0.0.1", "-S",
-			    "lock_file=/run/pid,local_socket_file=/run/socket", (char *)NULL);
+			    "lock_file=/run/pid,local_socket_file=/run/socket", nullptr);
 		_exit(127);
 	}
 	for (int i = 0; i < 100 * QNETD_PATIENCE_SECONDS; i++) {
@@ -110,7 +109,7 @@ static inline int qnetd_start(void **state)
 
 		if (fd >= 0)
 			return close(fd);
-		if (waitpid(qnetd.pid, NULL, WNOHANG) != 0)
+		if (waitpid(qnetd.pid, nullptr, WNOHANG) != 0)
 			break;
 		(void)usleep(10000);
 	}
@@ -118,11 +117,10 @@ static inline int qnetd_start(void **state)
 	return -1;
 }
 
-static inline int qnetd_stop(void **state)
+static inline int qnetd_stop(void **)
 {
-	(void)state;
 	if (qnetd.pid > 0 && kill(qnetd.pid, SIGKILL) == 0)
-		(void)waitpid(qnetd.pid, NULL, 0);
+		(void)waitpid(qnetd.pid, nullptr, 0);
 	return 0;
 }
 
@@ -131,7 +129,7 @@ static inline int qnetd_stop(void **state)
 
 static inline void new_cluster_for(const char *test)
 {
-	if (qnetd.lacks != NULL) {
+	if (qnetd.lacks != nullptr) {
 		skip_report(test, qnetd.lacks);
 		skip();
 	}
@@ -181,7 +179,7 @@ static inline bool client_receive(struct client *c, struct qnet_reply *reply)
 /* Votes that come before the reply are noted, but not answered. */
 static inline struct qnet_reply client_ask(struct client *c, struct qnet_request request)
 {
-	struct qnet_reply reply = { 0 };
+	struct qnet_reply reply = {};
 
 	request.number = ++c->sent;
 	client_send(c, &request);

@@ -28,15 +28,15 @@ static inline int check(const char *words)
 	pid_t pid;
 
 	(void)snprintf(line, sizeof(line), "qarb-check %s", words);
-	while ((argv[argc] = strsep(&rest, " ")) != NULL)
+	while ((argv[argc] = strsep(&rest, " ")) != nullptr)
 		argc++;
 	assert_int_equal(pipe(ends), 0);
-	(void)fflush(NULL);
+	(void)fflush(nullptr);
 	pid = fork();
 	if (pid == 0) {
 		(void)dup2(ends[1], STDOUT_FILENO);
 		(void)dup2(ends[1], STDERR_FILENO);
-		if (before_check != NULL)
+		if (before_check != nullptr)
 			before_check();
 		_exit(command_end(checks_main(argc, argv)));
 	}
@@ -55,7 +55,7 @@ static inline void expect(const char *words, int status, const char *phrase)
 	int got = check(words);
 	const char *end = strchr(said, '\n');
 
-	if (got != status || strstr(said, phrase) == NULL || end == NULL || end[1] != 0)
+	if (got != status || strstr(said, phrase) == nullptr || end == nullptr || end[1] != 0)
 		fail_msg("%s: exit status %d, not %d, or not one line with '%s':\n%s", words, got,
 			 status, phrase, said);
 }

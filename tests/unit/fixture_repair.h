@@ -19,10 +19,10 @@ static char path[BLKDEV_PATH_SIZE];
 static struct {
 	bool runs;
 	uint32_t own;	    /* 0: not in a ring yet */
-	const char *status; /* NULL: no such key */
-	const char *later;  /* after the first question, NULL: the same */
+	const char *status; /* nullptr: no such key */
+	const char *later;  /* after the first question, nullptr: the same */
 	const char *cluster;
-	const char *outage; /* outage_ms, NULL: no such key */
+	const char *outage; /* outage_ms, nullptr: no such key */
 	const char *rest;   /* rest_ms, the same */
 	int32_t reloaded;   /* outcome of the last reload; 0: there was none */
 } ring = { .cluster = "demo", .outage = "0" };
@@ -52,22 +52,22 @@ cs_error_t cmap_get_string(cmap_handle_t handle, const char *key_name, char **va
 {
 	assert_int_equal(handle, 1);
 	if (strcmp(key_name, "totem.cluster_name") == 0) {
-		*value = ring.cluster != NULL ? strdup(ring.cluster) : NULL;
-		return ring.cluster != NULL ? CS_OK : CS_ERR_NOT_EXIST;
+		*value = ring.cluster != nullptr ? strdup(ring.cluster) : nullptr;
+		return ring.cluster != nullptr ? CS_OK : CS_ERR_NOT_EXIST;
 	}
 	if (strcmp(key_name, "quorum.device.qarb.outage_ms") == 0) {
-		*value = ring.outage != NULL ? strdup(ring.outage) : NULL;
-		return ring.outage != NULL ? CS_OK : CS_ERR_NOT_EXIST;
+		*value = ring.outage != nullptr ? strdup(ring.outage) : nullptr;
+		return ring.outage != nullptr ? CS_OK : CS_ERR_NOT_EXIST;
 	}
 	if (strcmp(key_name, "quorum.device.qarb.rest_ms") == 0) {
-		*value = ring.rest != NULL ? strdup(ring.rest) : NULL;
-		return ring.rest != NULL ? CS_OK : CS_ERR_NOT_EXIST;
+		*value = ring.rest != nullptr ? strdup(ring.rest) : nullptr;
+		return ring.rest != nullptr ? CS_OK : CS_ERR_NOT_EXIST;
 	}
 	assert_string_equal(key_name, "runtime.members.2.status");
-	if (ring.status == NULL)
+	if (ring.status == nullptr)
 		return CS_ERR_NOT_EXIST;
 	*value = strdup(ring.status);
-	if (ring.later != NULL)
+	if (ring.later != nullptr)
 		ring.status = ring.later;
 	return CS_OK;
 }
@@ -97,7 +97,7 @@ static inline void make_disk(void)
 {
 	assert_true(fixture_file("disk", 1024 * 1024, path));
 	if (call(disk_main, "disk", "init", "--lab", "--label", "unit", "--config", conf, path,
-		 NULL) != 0)
+		 nullptr) != 0)
 		fail_msg("%s", err);
 	read_whole(image);
 	assert_int_equal(headwire_choose(image, &head), RC_OK);
@@ -121,7 +121,7 @@ static inline void put_slot(const struct slot *s, uint32_t slot_index)
 
 static inline int repair(const char *a, const char *b, const char *c)
 {
-	return call(disk_main, "disk", "repair", path, "--clear-slot", "2", a, b, c, NULL);
+	return call(disk_main, "disk", "repair", path, "--clear-slot", "2", a, b, c, nullptr);
 }
 
 #endif

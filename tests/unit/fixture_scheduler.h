@@ -58,7 +58,7 @@ static inline xmlNode *scheduler_start(xmlNode *cib)
 {
 	char path[] = "/tmp/qarb-scheduler.XXXXXX";
 	const char *const argv[] = { "crm_simulate", "--quiet",	      "--xml-file", path,
-				     "--simulate",   "--save-output", path,	    NULL };
+				     "--simulate",   "--save-output", path,	    nullptr };
 	char *output;
 	xmlNode *next;
 
@@ -81,7 +81,7 @@ static inline xmlNode *scheduler_cib(uint32_t nodes, const char *const *edits)
 
 	if (nodes == 2)
 		edit(cib->doc, "//*[@uname='node3']", "");
-	for (; edits[0] != NULL; edits += 2) {
+	for (; edits[0] != nullptr; edits += 2) {
 		if (edits[0][0] != 0) {
 			edit(cib->doc, edits[0], edits[1]);
 			continue;
@@ -104,13 +104,13 @@ static inline const char *scheduler_text(xmlNode *cib)
 	return (const char *)text;
 }
 
-/* Put a script in place of one program. NULL brings the real program back. */
+/* Put a script in place of one program. nullptr brings the real program back. */
 static inline void program_replace(const char *name, const char *script)
 {
 	static char directory[64], program[96], *path;
 	FILE *file;
 
-	if (script == NULL) {
+	if (script == nullptr) {
 		assert_int_equal(unlink(program) + rmdir(directory) + setenv("PATH", path, 1), 0);
 		free(path);
 		return;

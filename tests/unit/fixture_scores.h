@@ -3,17 +3,14 @@
 #ifndef QARB_TESTS_FIXTURE_SCORES_H
 #define QARB_TESTS_FIXTURE_SCORES_H
 
-#include <stdbool.h>
-
 /* Whether the saved CIB has promotion scores, as with PAF. */
 static bool cib_keeps_scores;
 static unsigned int cib_reads;
 
 bool __wrap_cibscore_any_is_permanent(const char *path);
 
-bool __wrap_cibscore_any_is_permanent(const char *path)
+bool __wrap_cibscore_any_is_permanent(const char *)
 {
-	(void)path;
 	cib_reads++;
 	return cib_keeps_scores;
 }

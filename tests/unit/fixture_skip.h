@@ -9,7 +9,6 @@
 #define QARB_TESTS_FIXTURE_SKIP_H
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include "base/util.h"

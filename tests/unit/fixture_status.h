@@ -68,7 +68,7 @@ static inline void save_for_validation(const char *form)
 	static unsigned count;
 	char from[BLKDEV_PATH_SIZE], to[BLKDEV_PATH_SIZE], name[32];
 
-	assert_int_equal(call(show, "show", form, NULL), 0);
+	assert_int_equal(call(show, "show", form, nullptr), 0);
 	(void)snprintf(name, sizeof(name), "%u.%s", count++, form);
 	fixture_path("out", from);
 	fixture_path(name, to);
@@ -76,11 +76,10 @@ static inline void save_for_validation(const char *form)
 }
 
 /* A program that saves answers has this as its last test. */
-static inline void all_answers_match_their_schemas(void **state)
+static inline void all_answers_match_their_schemas(void **)
 {
 	char directory[BLKDEV_PATH_SIZE];
 
-	(void)state;
 	fixture_path("", directory);
 	assert_int_equal(setenv("SAVED", directory, 1), 0);
 	assert_int_equal(setenv("COMMAND", shown.type == IPC_WHY ? "why" : "status", 1), 0);
@@ -96,18 +95,18 @@ static inline void show_all_forms(void)
 {
 	save_for_validation("xml");
 	save_for_validation("json");
-	assert_int_equal(call(show, "show", NULL), 0);
+	assert_int_equal(call(show, "show", nullptr), 0);
 }
 
 static inline void assert_printed(const char *phrase)
 {
-	if (strstr(out, phrase) == NULL)
+	if (strstr(out, phrase) == nullptr)
 		fail_msg("no '%s' in:\n%s", phrase, out);
 }
 
 static inline void assert_not_printed(const char *phrase)
 {
-	if (strstr(out, phrase) != NULL)
+	if (strstr(out, phrase) != nullptr)
 		fail_msg("'%s' in:\n%s", phrase, out);
 }
 

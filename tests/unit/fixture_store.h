@@ -36,8 +36,8 @@ static struct mock_store {
 	useconds_t delay_us;   /* before each answer */
 	int64_t clock_ahead_s; /* if not 0, it refuses a date that is 15 minutes off */
 	const char *header;    /* one more for each answer, with its line end */
-	const char *key_id;    /* the only one that it accepts, or NULL */
-	const char *reader_id; /* a key that may not write, or NULL */
+	const char *key_id;    /* the only one that it accepts, or nullptr */
+	const char *reader_id; /* a key that may not write, or nullptr */
 	/* The next `errors` requests get this answer. */
 	atomic_int errors;
 	int status;
@@ -65,7 +65,7 @@ static uint16_t mock_port;
 /* returns: the object, or a free one. */
 static inline struct mock_object *mock_find(const char *name)
 {
-	struct mock_object *unused = NULL;
+	struct mock_object *unused = nullptr;
 
 	for (struct mock_object *o = mock->object; o < mock->object + MOCK_OBJECTS; o++) {
 		if (strcmp(o->name, name) == 0)
@@ -73,7 +73,7 @@ static inline struct mock_object *mock_find(const char *name)
 		if (o->name[0] == 0)
 			unused = o;
 	}
-	if (unused == NULL)
+	if (unused == nullptr)
 		abort();
 	return unused;
 }
@@ -89,16 +89,16 @@ static inline bool mock_matches(const struct mock_request *r)
 	const struct mock_object *o = mock_find(r->object.name);
 	char line[64];
 
-	if (strstr(r->head, "if-none-match: *") != NULL)
+	if (strstr(r->head, "if-none-match: *") != nullptr)
 		return o->name[0] == 0;
-	if (strstr(r->head, "if-match: ") == NULL)
+	if (strstr(r->head, "if-match: ") == nullptr)
 		return true;
 	if (o->name[0] == 0)
 		return mock->creates_in_spite_of_etag;
 	(void)snprintf(line, sizeof(line),
 		       mock->wants_bare_etags ? "if-match: %08x\r" : "if-match: \"%08x\"\r",
 		       mock_etag(o));
-	return strstr(r->head, line) != NULL;
+	return strstr(r->head, line) != nullptr;
 }
 
 static inline bool mock_put(const struct mock_request *r)
@@ -116,10 +116,10 @@ static inline void mock_send(int fd, int status, const char *code, const struct 
 			     bool with_body)
 {
 	char text[MOCK_HEAD_SIZE + BUCKETWIRE_SIZE_MAX], date[64], error[256] = "";
-	time_t now = time(NULL) + (time_t)mock->clock_ahead_s;
+	time_t now = time(nullptr) + (time_t)mock->clock_ahead_s;
 	size_t size = with_body ? o->size : 0, at;
 
-	if (code != NULL)
+	if (code != nullptr)
 		size = (size_t)snprintf(error, sizeof(error),
 					"<Error><Code>%s</Code><Token>SECRET</Token></Error>",
 					code);
@@ -127,8 +127,8 @@ static inline void mock_send(int fd, int status, const char *code, const struct 
 	at = (size_t)snprintf(text, MOCK_HEAD_SIZE,
 			      "HTTP/1.1 %d X\r\nDate: %s\r\nETag: \"%08x\"\r\n%sContent-Length: "
 			      "%zu\r\n\r\n",
-			      status, date, o != NULL ? mock_etag(o) : 0,
-			      mock->header != NULL ? mock->header : "", size);
+			      status, date, o != nullptr ? mock_etag(o) : 0,
+			      mock->header != nullptr ? mock->header : "", size);
 	memcpy(text + at, with_body ? (const void *)o->body : error, size);
 	(void)send(fd, text, at + size, MSG_NOSIGNAL);
 }
@@ -136,11 +136,11 @@ static inline void mock_send(int fd, int status, const char *code, const struct 
 static inline bool mock_is_skewed(const char *head)
 {
 	const char *date = strstr(head, "x-amz-date: ");
-	struct tm tm = { 0 };
+	struct tm tm = {};
 
-	return mock->clock_ahead_s != 0 && date != NULL &&
-	       strptime(date + 12, "%Y%m%dT%H%M%SZ", &tm) != NULL &&
-	       llabs(timegm(&tm) - time(NULL) - mock->clock_ahead_s) > 900;
+	return mock->clock_ahead_s != 0 && date != nullptr &&
+	       strptime(date + 12, "%Y%m%dT%H%M%SZ", &tm) != nullptr &&
+	       llabs(timegm(&tm) - time(nullptr) - mock->clock_ahead_s) > 900;
 }
 
 /* returns: whether the connection stays open. */
@@ -157,32 +157,32 @@ static inline bool mock_answer(int fd, const struct mock_request *r)
 	atomic_fetch_add(put ? &mock->puts : &mock->gets, 1);
 	if (mock->errors > 0) {
 		mock->errors--;
-		mock_send(fd, mock->status, mock->code, NULL, false);
+		mock_send(fd, mock->status, mock->code, nullptr, false);
 	} else if (number == mock->failing[0] || number == mock->failing[1]) {
 		if (put && mock->failed_put_lands)
 			(void)mock_put(r);
-		mock_send(fd, mock->status, mock->code, NULL, false);
-	} else if (mock->key_id != NULL && strstr(r->head, mock->key_id) == NULL) {
-		mock_send(fd, 403, "InvalidAccessKeyId", NULL, false);
+		mock_send(fd, mock->status, mock->code, nullptr, false);
+	} else if (mock->key_id != nullptr && strstr(r->head, mock->key_id) == nullptr) {
+		mock_send(fd, 403, "InvalidAccessKeyId", nullptr, false);
 	} else if (mock_is_skewed(r->head)) {
-		mock_send(fd, 403, "RequestTimeTooSkewed", NULL, false);
+		mock_send(fd, 403, "RequestTimeTooSkewed", nullptr, false);
 	} else if (!put) {
-		mock_send(fd, o->name[0] != 0 ? 200 : 404, o->name[0] != 0 ? NULL : "NoSuchKey", o,
-			  o->name[0] != 0);
-	} else if (mock->reader_id != NULL && strstr(r->head, mock->reader_id) != NULL) {
-		mock_send(fd, 403, "AccessDenied", NULL, false);
+		mock_send(fd, o->name[0] != 0 ? 200 : 404, o->name[0] != 0 ? nullptr : "NoSuchKey",
+			  o, o->name[0] != 0);
+	} else if (mock->reader_id != nullptr && strstr(r->head, mock->reader_id) != nullptr) {
+		mock_send(fd, 403, "AccessDenied", nullptr, false);
 	} else if (mock->holds_put) {
 		mock->held = *r;
 		mock->holds_put = false;
 	} else if (mock->throttles_writes && mock->puts > 30) {
-		mock_send(fd, 429, "TooManyRequests", NULL, false);
+		mock_send(fd, 429, "TooManyRequests", nullptr, false);
 	} else if (!mock_put(r)) {
-		mock_send(fd, 412, "PreconditionFailed", NULL, false);
+		mock_send(fd, 412, "PreconditionFailed", nullptr, false);
 	} else if (atomic_exchange(&mock->loses_answer, false)) {
 		(void)send(fd, "HTTP/1.1 200", 12, MSG_NOSIGNAL);
 		return false;
 	} else {
-		mock_send(fd, 200, NULL, o, false);
+		mock_send(fd, 200, nullptr, o, false);
 	}
 	return true;
 }
@@ -198,7 +198,7 @@ static inline bool mock_receive(int fd, struct mock_client *c)
 		return false;
 	c->size += (size_t)n;
 	body = memmem(c->data, c->size, "\r\n\r\n", 4);
-	if (body == NULL)
+	if (body == nullptr)
 		return true;
 	body += 4;
 	memset(&r, 0, sizeof(r));
@@ -209,7 +209,7 @@ static inline bool mock_receive(int fd, struct mock_client *c)
 	(void)snprintf(r.object.name, sizeof(r.object.name), "%.*s", (int)strcspn(name, "? "),
 		       name);
 	length = strcasestr(r.head, "content-length: ");
-	r.object.size = length != NULL ? strtoul(length + 16, NULL, 10) : 0;
+	r.object.size = length != nullptr ? strtoul(length + 16, nullptr, 10) : 0;
 	if (!c->has_head)
 		c->matched_early = mock_matches(&r);
 	c->has_head = c->size < (size_t)(body - c->data) + r.object.size;
@@ -221,7 +221,7 @@ static inline bool mock_receive(int fd, struct mock_client *c)
 	return mock_answer(fd, &r);
 }
 
-static inline _Noreturn void mock_serve(int listener)
+[[noreturn]] static inline void mock_serve(int listener)
 {
 	struct pollfd p[MOCK_CLIENTS];
 
@@ -236,7 +236,7 @@ static inline _Noreturn void mock_serve(int listener)
 		}
 		for (int i = 1; i < MOCK_CLIENTS; i++) {
 			if (p[i].fd < 0 && p[0].revents != 0) {
-				p[i].fd = accept(listener, NULL, NULL);
+				p[i].fd = accept(listener, nullptr, nullptr);
 				p[0].revents = 0;
 				mock_client[i].size = 0;
 				mock_client[i].has_head = false;
@@ -254,7 +254,8 @@ static inline void mock_start(void)
 	int listener = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
 	socklen_t size = sizeof(a);
 
-	mock = mmap(NULL, sizeof(*mock), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	mock = mmap(nullptr, sizeof(*mock), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1,
+		    0);
 	assert_true(mock != MAP_FAILED && listener >= 0);
 	assert_int_equal(bind(listener, (struct sockaddr *)&a, size), 0);
 	assert_int_equal(listen(listener, MOCK_CLIENTS), 0);
@@ -271,7 +272,7 @@ static inline void mock_stop(void)
 {
 	if (mock_pid > 0) {
 		(void)kill(mock_pid, SIGKILL);
-		(void)waitpid(mock_pid, NULL, 0);
+		(void)waitpid(mock_pid, nullptr, 0);
 	}
 	mock_pid = 0;
 }

@@ -55,15 +55,13 @@ static inline void link_to(const char *what, const char *target)
 	assert_int_equal(symlink(to, path), 0);
 }
 
-static inline int make_root(void **state)
+static inline int make_root(void **)
 {
-	(void)state;
 	return fixture_folder_make() ? 0 : -1;
 }
 
-static inline int remove_root(void **state)
+static inline int remove_root(void **)
 {
-	(void)state;
 	return fixture_folder_remove();
 }
 

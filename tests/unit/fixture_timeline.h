@@ -69,9 +69,8 @@ static inline void put(const char *name, const char *text, char path[BLKDEV_PATH
 
 int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r);
 
-int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
+int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *)
 {
-	(void)r;
 	assert_int_equal(q->type, IPC_TRACE);
 	return COMMAND_NOT_RUNNING;
 }
@@ -123,13 +122,13 @@ static inline void have_journal(const char *text)
 
 static inline void expect(const char *phrase)
 {
-	if (strstr(out, phrase) == NULL)
+	if (strstr(out, phrase) == nullptr)
 		fail_msg("no '%s' in:\n%s%s", phrase, out, err);
 }
 
 static inline void expect_not(const char *phrase)
 {
-	if (strstr(out, phrase) != NULL)
+	if (strstr(out, phrase) != nullptr)
 		fail_msg("'%s' in:\n%s", phrase, out);
 }
 

@@ -39,18 +39,16 @@ static inline void write_conf(const char *text)
 	assert_true(fixture_put(conf, text, strlen(text), 0));
 }
 
-static inline int make_folder(void **state)
+static inline int make_folder(void **)
 {
-	(void)state;
 	if (!fixture_folder_make())
 		return -1;
 	write_conf(conf_text);
 	return 0;
 }
 
-static inline int remove_folder(void **state)
+static inline int remove_folder(void **)
 {
-	(void)state;
 	(void)fixture_folder_remove();
 	return 0;
 }
@@ -87,12 +85,12 @@ static jmp_buf *exit_point;
 static pid_t exit_pid;
 static int exit_status;
 
-_Noreturn void __real_command_exit(int exit_code);
-_Noreturn void __wrap_command_exit(int exit_code);
+[[noreturn]] void __real_command_exit(int exit_code);
+[[noreturn]] void __wrap_command_exit(int exit_code);
 
 void __wrap_command_exit(int exit_code)
 {
-	if (exit_point == NULL || getpid() != exit_pid)
+	if (exit_point == nullptr || getpid() != exit_pid)
 		__real_command_exit(exit_code);
 	exit_status = exit_code;
 	longjmp(*exit_point, 1);
@@ -112,7 +110,7 @@ static inline int run_to_exit(int (*run)(int argc, char **argv), int argc, char 
 	return exit_status;
 }
 
-/* Run the main function of a command with these words. The first word is its name, and NULL ends
+/* Run the main function of a command with these words. The first word is its name, and nullptr ends
  * them.
  * returns: the exit code; out and err have the output. */
 static inline int call(int (*run)(int argc, char **argv), ...)
@@ -127,13 +125,13 @@ static inline int call(int (*run)(int argc, char **argv), ...)
 	int exit_code;
 
 	va_start(words, run);
-	while (argc < WORDS_MAX && (word = va_arg(words, const char *)) != NULL) {
+	while (argc < WORDS_MAX && (word = va_arg(words, const char *)) != nullptr) {
 		(void)snprintf(copy[argc], BLKDEV_PATH_SIZE, "%s", word);
 		argv[argc] = copy[argc];
 		argc++;
 	}
 	va_end(words);
-	argv[argc] = NULL;
+	argv[argc] = nullptr;
 	(void)fflush(stdout);
 	(void)fflush(stderr);
 	saved[0] = begin_capture(1, "out");

@@ -19,9 +19,8 @@ static struct trace_item item;
 static char line[TRACELINE_SIZE];
 static struct slot_read slots[NODES_MAX];
 
-static inline int fresh_state(void **state)
+static inline int fresh_state(void **)
 {
-	(void)state;
 	traceline_init(&writer);
 	traceline_init(&reader);
 	memset(slots, 0, sizeof(slots));

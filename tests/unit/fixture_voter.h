@@ -115,9 +115,8 @@ enum rc vq_probe(void)
 	return atomic_load(&mock->listening) ? RC_OK : RC_NOTFOUND;
 }
 
-bool qdevice_lock_hold(const char *dir)
+bool qdevice_lock_hold(const char *)
 {
-	(void)dir;
 	return !atomic_load(&mock->stock_runs);
 }
 
@@ -131,9 +130,8 @@ enum rc vq_register(const char *name)
 	return atomic_load(&mock->other) ? RC_BUSY : RC_OK;
 }
 
-enum rc vq_unregister(const char *name)
+enum rc vq_unregister(const char *)
 {
-	(void)name;
 	atomic_store(&mock->registered, false);
 	return RC_OK;
 }
@@ -180,11 +178,10 @@ enum rc vq_getinfo(uint32_t node_id, struct vq_info *info)
 	return atomic_load(&mock->up) ? RC_OK : RC_GONE;
 }
 
-enum rc vq_poll(const char *name, bool yes, const struct ring_id *ring)
+enum rc vq_poll(const char *, bool yes, const struct ring_id *ring)
 {
 	uint32_t n = atomic_load(&mock->count);
 
-	(void)name;
 	if (atomic_load(&mock->poll_hangs)) {
 		atomic_store(&mock->hanging, true);
 		(void)sleep(60);
@@ -215,16 +212,14 @@ enum rc vq_poll(const char *name, bool yes, const struct ring_id *ring)
 	return RC_OK;
 }
 
-enum rc vq_release_token(const char *name)
+enum rc vq_release_token(const char *)
 {
-	(void)name;
 	atomic_fetch_add(&mock->releases, 1);
 	return RC_OK;
 }
 
-enum rc corosync_instance_get(uint64_t fresh, uint64_t *instance)
+enum rc corosync_instance_get(uint64_t, uint64_t *instance)
 {
-	(void)fresh;
 	*instance = INSTANCE;
 	return RC_OK;
 }
@@ -247,15 +242,13 @@ void ringtest_new_ring(void)
 {
 }
 
-enum ring_test ringtest_ask(uint32_t own_node_id)
+enum ring_test ringtest_ask(uint32_t)
 {
-	(void)own_node_id;
 	return atomic_load(&mock->ring_test);
 }
 
-bool ringtest_echo(uint32_t own_node_id, uint64_t *number)
+bool ringtest_echo(uint32_t, uint64_t *number)
 {
-	(void)own_node_id;
 	*number = 1;
 	return atomic_load(&mock->echoes);
 }
@@ -277,15 +270,15 @@ static void begin_voter(void)
 static void kill_voter(void)
 {
 	(void)kill(voter_pid, SIGKILL);
-	(void)waitpid(voter_pid, NULL, 0);
+	(void)waitpid(voter_pid, nullptr, 0);
 }
 
-static int start(void **state)
+static int start(void **)
 {
 	static struct config config;
 
-	(void)state;
-	mock = mmap(NULL, sizeof(*mock), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	mock = mmap(nullptr, sizeof(*mock), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1,
+		    0);
 	assert_true(mock != MAP_FAILED);
 	mock->fd = eventfd(0, EFD_NONBLOCK);
 	atomic_store(&mock->up, true);
@@ -314,9 +307,8 @@ static inline int start_with_stopped_clock(void **state)
 	return start(state);
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	stopped_at_ms = 0;
 	if (voter_pid > 0)
 		kill_voter();

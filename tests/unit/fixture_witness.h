@@ -60,7 +60,7 @@ static inline void witness_pass_socket(void)
 }
 
 /* Runs in the child process.
- * in: option, one more or NULL; small, put the state directory on an almost full filesystem that
+ * in: option, one more or nullptr; small, put the state directory on an almost full filesystem that
  * only this process sees. */
 static inline void witness_exec(const char *option, bool small)
 {
@@ -69,18 +69,18 @@ static inline void witness_exec(const char *option, bool small)
 	int to = open(witness_log, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
 
 	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-	if (small &&
-	    (unshare(CLONE_NEWNS) != 0 || mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0 ||
-	     mount("none", witness_state, "tmpfs", 0, "size=64k") != 0))
+	if (small && (unshare(CLONE_NEWNS) != 0 ||
+		      mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 ||
+		      mount("none", witness_state, "tmpfs", 0, "size=64k") != 0))
 		_exit(77);
 	if (witness_files != 0)
 		(void)setrlimit(RLIMIT_NOFILE, &(struct rlimit){ witness_files, witness_files });
 	witness_built("qarb-witness", program);
 	(void)snprintf(state, sizeof(state), "--state=%s", witness_state);
-	if (getenv("WITNESS_LOG") == NULL)
+	if (getenv("WITNESS_LOG") == nullptr)
 		(void)dup2(to, 2);
 	witness_pass_socket();
-	(void)execl(program, program, "-f", "--tls=off", state, option, NULL);
+	(void)execl(program, program, "-f", "--tls=off", state, option, nullptr);
 	_exit(127);
 }
 
@@ -128,7 +128,7 @@ static inline int witness_start_with(const char *option, bool small)
 
 static inline void witness_start(void)
 {
-	assert_int_equal(witness_start_with(NULL, false), 0);
+	assert_int_equal(witness_start_with(nullptr, false), 0);
 }
 
 /* A port of the loopback device that is free at this moment. */
@@ -177,14 +177,14 @@ static inline void witness_start_at(uint32_t port, const char *tls)
 		int to = open("/dev/null", O_WRONLY | O_CLOEXEC);
 
 		(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-		if (getenv("WITNESS_LOG") == NULL)
+		if (getenv("WITNESS_LOG") == nullptr)
 			(void)dup2(to, 2);
 		(void)execl(program, program, "-f", "--listen=127.0.0.1", words[0], words[1],
-			    words[2], NULL);
+			    words[2], nullptr);
 		_exit(127);
 	}
 	for (int i = 0; !witness_answers_at(port); i++) {
-		assert_int_equal(waitpid(witness_pid, NULL, WNOHANG), 0);
+		assert_int_equal(waitpid(witness_pid, nullptr, WNOHANG), 0);
 		assert_true(i < WITNESS_START_TRIES);
 		(void)usleep(10000);
 	}
@@ -201,12 +201,12 @@ static inline void witness_kill(void)
 {
 	if (witness_pid > 0) {
 		(void)kill(witness_pid, SIGKILL);
-		(void)waitpid(witness_pid, NULL, 0);
+		(void)waitpid(witness_pid, nullptr, 0);
 	}
 	witness_pid = 0;
 }
 
-/* returns: a connection to this export, NULL if it is refused. */
+/* returns: a connection to this export, nullptr if it is refused. */
 static inline struct nbd_handle *raw_connect(const char *export)
 {
 	struct nbd_handle *h = nbd_create();
@@ -218,7 +218,7 @@ static inline struct nbd_handle *raw_connect(const char *export)
 	if (nbd_set_export_name(h, export) == 0 && nbd_connect_unix(h, witness_socket) == 0)
 		return h;
 	nbd_close(h);
-	return NULL;
+	return nullptr;
 }
 
 /* returns: 0 or the error that the server answers with. */

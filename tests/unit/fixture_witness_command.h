@@ -26,7 +26,7 @@ static inline int run(const char *command)
 
 static inline void assert_printed(const char *text)
 {
-	if (strstr(out, text) == NULL)
+	if (strstr(out, text) == nullptr)
 		fail_msg("no '%s' in:\n%s", text, out);
 }
 
@@ -36,7 +36,7 @@ static inline int commands_prepare(void)
 	char built[BLKDEV_PATH_SIZE], program[PATH_MAX];
 
 	witness_built("qarb-witness", built);
-	if (realpath(built, program) == NULL)
+	if (realpath(built, program) == nullptr)
 		return -1;
 	return setenv("W", program, 1) | setenv("S", witness_state, 1) |
 	       setenv("T", fixture_folder, 1);
@@ -47,7 +47,7 @@ static inline void await_printed(const char *command, const char *text)
 {
 	for (int i = 0; i < WITNESS_START_TRIES / 10; i++) {
 		(void)run(command);
-		if (strstr(out, text) != NULL)
+		if (strstr(out, text) != nullptr)
 			break;
 		(void)usleep(50000);
 	}

@@ -34,22 +34,19 @@ static inline void stop(void)
 	assert_int_equal(status, 0);
 }
 
-static inline int end(void **state)
+static inline int end(void **)
 {
-	(void)state;
 	witness_kill();
 	return in_state("cd .. && rm -r state");
 }
 
-static inline int make_folder(void **state)
+static inline int make_folder(void **)
 {
-	(void)state;
 	return fixture_folder_make() ? 0 : -1;
 }
 
-static inline int remove_folder(void **state)
+static inline int remove_folder(void **)
 {
-	(void)state;
 	(void)fixture_folder_remove();
 	return 0;
 }
@@ -69,7 +66,7 @@ static inline void assert_refused(const char *export, const char *text)
 	struct nbd_handle *h = connected(export);
 	char *description = nbd_get_export_description(h);
 
-	if (description == NULL || strncmp(description, text, strlen(text)) != 0)
+	if (description == nullptr || strncmp(description, text, strlen(text)) != 0)
 		fail_msg("%s: \"%s\" instead of \"%s\"", export, description, text);
 	free(description);
 	assert_int_equal(raw_read(h, now, SLOT0, 0), EINVAL);
@@ -95,9 +92,8 @@ static inline int init(const char *export, uint8_t number)
 	return error;
 }
 
-static inline int begin(void **state)
+static inline int begin(void **)
 {
-	(void)state;
 	witness_start();
 	return init("demo/init", 1);
 }

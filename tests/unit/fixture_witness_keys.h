@@ -37,18 +37,16 @@ static uint32_t port;
 static bool unprivileged; /* run the service as OTHER_USER */
 static rlim_t memory;	  /* limit on the data of the service; 0: none */
 
-static inline int setup(void **state)
+static inline int setup(void **)
 {
-	(void)state;
 	port = witness_free_port();
 	unprivileged = false;
 	memory = 0;
 	return fixture_folder_make() && chdir(fixture_folder) == 0 ? 0 : -1;
 }
 
-static inline int teardown(void **state)
+static inline int teardown(void **)
 {
-	(void)state;
 	witness_kill();
 	return unsetenv("GNUTLS_SYSTEM_PRIORITY_FILE") | unsetenv("NOTIFY_SOCKET") | chdir("/") |
 	       fixture_folder_remove();
@@ -84,7 +82,7 @@ static inline pid_t spawn(const char *words, const char *output, bool other_user
 	}
 	(void)snprintf(copy, sizeof(copy), "%s", words);
 	(void)snprintf(option, sizeof(option), "--port=%u", port);
-	for (int n = 4; rest != NULL; n++)
+	for (int n = 4; rest != nullptr; n++)
 		argv[n] = strsep(&rest, " ");
 	if (dup2(fd, 1) < 0 || dup2(fd, 2) < 0 ||
 	    setrlimit(RLIMIT_NOFILE, &(struct rlimit){ files, files }) != 0 ||
@@ -107,7 +105,7 @@ static inline int run_as(bool other_user, const char *words)
 
 static inline void expect(const char *phrase)
 {
-	if (strstr(text, phrase) == NULL)
+	if (strstr(text, phrase) == nullptr)
 		fail_msg("no '%s' in: %s", phrase, text);
 }
 
@@ -129,7 +127,7 @@ static inline void await_status(int exit_code, const char *phrase)
 
 static inline void await_log(const char *phrase)
 {
-	for (int i = 0; i < PATIENCE && strstr(load("log"), phrase) == NULL; i++)
+	for (int i = 0; i < PATIENCE && strstr(load("log"), phrase) == nullptr; i++)
 		(void)usleep(PAUSE_US);
 	expect(phrase);
 }
@@ -159,15 +157,15 @@ static inline bool works(struct nbd_handle *h)
 	return nbd_pread(h, block, sizeof(block), HEADWIRE_SLOT_OFFSET, 0) == 0;
 }
 
-/* in: key, a file whose first key is used; NULL for no TLS.
- * returns: NULL if the client is refused. text then has the reason that the client was given. */
+/* in: key, a file whose first key is used; nullptr for no TLS.
+ * returns: nullptr if the client is refused. text then has the reason that the client was given. */
 static inline struct nbd_handle *connect_with(const char *key, const char *export)
 {
 	struct nbd_handle *h = nbd_create();
 	char service[16], *description;
 
 	assert_non_null(h);
-	if (key != NULL) {
+	if (key != nullptr) {
 		text[strcspn(load(key), ":")] = 0;
 		assert_int_equal(nbd_set_tls(h, LIBNBD_TLS_REQUIRE) | nbd_set_tls_psk_file(h, key) |
 					 nbd_set_tls_username(h, text),
@@ -178,21 +176,21 @@ static inline struct nbd_handle *connect_with(const char *key, const char *expor
 	assert_int_equal(nbd_set_export_name(h, export) | nbd_set_full_info(h, true), 0);
 	if (nbd_connect_tcp(h, "127.0.0.1", service) == 0) {
 		description = nbd_get_export_description(h);
-		if (description == NULL)
+		if (description == nullptr)
 			return h;
 		(void)snprintf(text, sizeof(text), "%s", description);
 		free(description);
 		assert_false(works(h));
 	}
 	nbd_close(h);
-	return NULL;
+	return nullptr;
 }
 
 static inline struct nbd_handle *admit(const char *key, const char *export)
 {
 	struct nbd_handle *h = connect_with(key, export);
 
-	if (h == NULL)
+	if (h == nullptr)
 		fail_msg("%s does not open %s: %s", key, export, text);
 	if (!works(h))
 		fail_msg("%s cannot be read: %s\n%s", export, nbd_get_error(), load("log"));

@@ -111,15 +111,15 @@ int64_t __wrap_nbd_aio_pread(struct nbd_handle *h, void *data, size_t size, uint
 static inline void make_disk(const char *cluster, const char *force)
 {
 	if (call(disk_main, "disk", "init", "--label", "w1", "--cluster", cluster, "--config", conf,
-		 target, force, NULL) != 0)
+		 target, force, nullptr) != 0)
 		fail_msg("%s", err);
 }
 
-static inline int begin(void **state)
+static inline int begin(void **)
 {
-	(void)state;
 	lookup_us = 0;
-	spy = mmap(NULL, sizeof(*spy), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	spy = mmap(nullptr, sizeof(*spy), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1,
+		   0);
 	assert_true(spy != MAP_FAILED);
 	port = witness_free_port();
 	witness_start_at(port, "off");
@@ -154,14 +154,13 @@ static inline void worker_end(void)
 {
 	if (child > 0) {
 		(void)kill(child, SIGKILL);
-		(void)waitpid(child, NULL, 0);
+		(void)waitpid(child, nullptr, 0);
 	}
 	child = 0;
 }
 
-static inline int end(void **state)
+static inline int end(void **)
 {
-	(void)state;
 	worker_end();
 	witness_kill();
 	witness_remove_state();
@@ -174,7 +173,7 @@ static inline void expect_logged(const char *phrase)
 
 	for (int i = 0; i < PATIENCE_MS / 10; i++) {
 		while (queue_take(&shm->log_lines[PROC_DISK0].queue, &r, sizeof(r)) != 0)
-			if (strstr(r.text, phrase) != NULL)
+			if (strstr(r.text, phrase) != nullptr)
 				return;
 		(void)usleep(10000);
 	}
@@ -203,7 +202,7 @@ static inline void wait_open(struct shm_disk *disk)
 
 static inline void start_with_disk(struct shm_disk *disk)
 {
-	make_disk("demo", NULL);
+	make_disk("demo", nullptr);
 	worker_start();
 	wait_open(disk);
 	spy->connections = spy->reads = 0;
@@ -252,7 +251,7 @@ static inline void submit_block(const struct shm_disk *disk, uint64_t sequence)
 static inline void stop(pid_t pid)
 {
 	assert_int_equal(kill(pid, SIGSTOP), 0);
-	assert_int_equal(waitpid(pid, NULL, WUNTRACED), pid);
+	assert_int_equal(waitpid(pid, nullptr, WUNTRACED), pid);
 }
 
 #define with_witness(test) cmocka_unit_test_setup_teardown(test, begin, end)

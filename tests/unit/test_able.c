@@ -48,9 +48,8 @@ static void assert_evicted_after_the_standby(struct lab *l)
 	free(l);
 }
 
-static void an_unable_node_does_not_evict_a_silent_one(void **state)
+static void an_unable_node_does_not_evict_a_silent_one(void **)
 {
-	(void)state;
 	for (enum unable why = UNABLE_STANDBY; why < UNABLE_COUNT; why++) {
 		struct lab *l = lab_of(2);
 
@@ -60,33 +59,30 @@ static void an_unable_node_does_not_evict_a_silent_one(void **state)
 	}
 }
 
-static void a_silent_node_may_have_left_standby(void **state)
+static void a_silent_node_may_have_left_standby(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	set_unable(l, 1, UNABLE_STANDBY);
 	lose_disk(l, 1);
 	set_unable(l, 0, UNABLE_STANDBY);
 	assert_evicted_after_the_standby(l);
 }
 
-static void an_unable_node_does_not_evict_an_unfit_one(void **state)
+static void an_unable_node_does_not_evict_an_unfit_one(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	configure(l, true, SELF_NOTHING);
 	set_unable(l, 0, UNABLE_STANDBY);
 	set_unfit(l, 1);
 	assert_evicted_after_the_standby(l);
 }
 
-static void an_unfit_node_does_not_evict_the_only_fit_one(void **state)
+static void an_unfit_node_does_not_evict_the_only_fit_one(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	lose_disk(l, 1);
 	lab_run(l, 2 * (uint64_t)l->policy.dead_ms);
 	set_unfit(l, 0);
@@ -96,11 +92,10 @@ static void an_unfit_node_does_not_evict_the_only_fit_one(void **state)
 	free(l);
 }
 
-static void an_unable_node_evicts_if_a_third_node_can_serve(void **state)
+static void an_unable_node_evicts_if_a_third_node_can_serve(void **)
 {
 	struct lab *l = lab_of(3);
 
-	(void)state;
 	set_unable(l, 0, UNABLE_STANDBY);
 	lose_disk(l, 2);
 	wait_evict(l);
@@ -108,11 +103,10 @@ static void an_unable_node_evicts_if_a_third_node_can_serve(void **state)
 	free(l);
 }
 
-static void the_administrator_may_evict_the_last_able_node(void **state)
+static void the_administrator_may_evict_the_last_able_node(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	set_unable(l, 0, UNABLE_STANDBY);
 	assert_int_equal(ask(l, 0, 2, EVICT_ASK_EVICT), EVICT_GATE_OPEN);
 	lab_run(l, 500);
@@ -121,11 +115,10 @@ static void the_administrator_may_evict_the_last_able_node(void **state)
 	free(l);
 }
 
-static void an_order_is_withdrawn_if_no_able_node_remains(void **state)
+static void an_order_is_withdrawn_if_no_able_node_remains(void **)
 {
 	struct lab *l = lab_evicting(2);
 
-	(void)state;
 	set_unable(l, 0, UNABLE_STANDBY);
 	assert_true(order_for(&l->node[0], 2)->withdrawn);
 	free(l);
@@ -139,11 +132,10 @@ static void assert_on_loss_waits(struct lab *l)
 	assert_int_equal(held(&l->node[1], l->now_ms, 2), EVICT_GATE_LAST_ABLE);
 }
 
-static void on_loss_of_an_unfit_node_waits_for_an_able_one(void **state)
+static void on_loss_of_an_unfit_node_waits_for_an_able_one(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	configure(l, false, SELF_REBOOT);
 	set_unable(l, 0, UNABLE_STANDBY);
 	set_unfit(l, 1);
@@ -154,11 +146,10 @@ static void on_loss_of_an_unfit_node_waits_for_an_able_one(void **state)
 	free(l);
 }
 
-static void on_loss_of_the_last_able_node_waits_while_it_has_quorum(void **state)
+static void on_loss_of_the_last_able_node_waits_while_it_has_quorum(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	configure(l, false, SELF_REBOOT);
 	set_unable(l, 0, UNABLE_STANDBY);
 	lose_disk(l, 1);
@@ -178,11 +169,10 @@ static void set_no_successor(struct lab *l, uint32_t i, bool no_successor)
 	lab_run(l, 500);
 }
 
-static void the_only_node_with_current_data_is_not_evicted(void **state)
+static void the_only_node_with_current_data_is_not_evicted(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	set_no_successor(l, 0, true);
 	lose_disk(l, 1);
 	wait_evict(l);
@@ -195,21 +185,19 @@ static void the_only_node_with_current_data_is_not_evicted(void **state)
 	free(l);
 }
 
-static void the_administrator_may_evict_a_node_without_a_successor(void **state)
+static void the_administrator_may_evict_a_node_without_a_successor(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	set_no_successor(l, 0, true);
 	assert_int_equal(ask(l, 0, 2, EVICT_ASK_EVICT), EVICT_GATE_OPEN);
 	free(l);
 }
 
-static void on_loss_of_an_unfit_node_waits_for_a_successor(void **state)
+static void on_loss_of_an_unfit_node_waits_for_a_successor(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	configure(l, false, SELF_REBOOT);
 	set_no_successor(l, 1, true);
 	set_unfit(l, 1);
@@ -219,11 +207,10 @@ static void on_loss_of_an_unfit_node_waits_for_a_successor(void **state)
 	free(l);
 }
 
-static void on_loss_of_a_node_without_a_successor_waits_while_it_has_quorum(void **state)
+static void on_loss_of_a_node_without_a_successor_waits_while_it_has_quorum(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	configure(l, false, SELF_REBOOT);
 	set_no_successor(l, 1, true);
 	lose_disk(l, 1);
@@ -234,11 +221,10 @@ static void on_loss_of_a_node_without_a_successor_waits_while_it_has_quorum(void
 }
 
 /* Node 1 was the primary, and its heuristic has followed the service to node 2. */
-static void a_standby_that_fails_a_heuristic_of_qdevice_loses_nothing(void **state)
+static void a_standby_that_fails_a_heuristic_of_qdevice_loses_nothing(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	l->policy.fitness_only_ranks = true;
 	configure(l, true, SELF_REBOOT);
 	set_unfit(l, 0);
@@ -270,5 +256,5 @@ int main(void)
 		cmocka_unit_test(on_loss_of_a_node_without_a_successor_waits_while_it_has_quorum),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

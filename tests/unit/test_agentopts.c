@@ -18,7 +18,7 @@ static enum rc line(const char *text)
 	return options_line(&options, text);
 }
 
-static void refuses_what_it_cannot_mean(void **state)
+static void refuses_what_it_cannot_mean(void **)
 {
 	static const char *const bad[] = {
 		"action=destroy",
@@ -36,7 +36,6 @@ static void refuses_what_it_cannot_mean(void **state)
 		"plug=0123456789012345678901234567890123456789012345678901234567890123",
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(bad); i++) {
 		options_init(&options);
 		assert_int_not_equal(line(bad[i]), RC_OK);
@@ -45,9 +44,8 @@ static void refuses_what_it_cannot_mean(void **state)
 	}
 }
 
-static void takes_what_pacemaker_gives(void **state)
+static void takes_what_pacemaker_gives(void **)
 {
-	(void)state;
 	options_init(&options);
 	assert_int_equal(options.action, AGENT_REBOOT);
 	assert_int_equal(options.power_timeout_s, 50);
@@ -67,14 +65,13 @@ static void takes_what_pacemaker_gives(void **state)
 	assert_int_equal(options.power_timeout_s, 86400);
 }
 
-static void verbose_is_what_fence_agents_call_true(void **state)
+static void verbose_is_what_fence_agents_call_true(void **)
 {
 	static const char *const yes[] = { "verbose=1", "verbose=yes", "verbose=True",
 					   "verbose=on" };
 	static const char *const no[] = { "verbose=0", "verbose=no", "verbose=false", "verbose=off",
 					  "verbose=" };
 
-	(void)state;
 	options_init(&options);
 	for (size_t i = 0; i < ARRAY_SIZE(yes); i++) {
 		options.verbose = false;
@@ -89,18 +86,18 @@ static void verbose_is_what_fence_agents_call_true(void **state)
 }
 
 /* Every action of the metadata is known, and every parameter is taken. */
-static void the_metadata_describe_it(void **state)
+static void the_metadata_describe_it(void **)
 {
-	xmlDoc *doc = xmlReadMemory(metadata_xml, (int)strlen(metadata_xml), "metadata", NULL, 0);
+	xmlDoc *doc = xmlReadMemory(metadata_xml, (int)strlen(metadata_xml), "metadata", nullptr,
+				    0);
 	int actions = 0, parameters = 0;
 
-	(void)state;
 	assert_non_null(doc);
-	for (xmlNode *n = xmlDocGetRootElement(doc)->children; n != NULL; n = n->next) {
-		for (xmlNode *k = n->children; k != NULL; k = k->next) {
+	for (xmlNode *n = xmlDocGetRootElement(doc)->children; n != nullptr; n = n->next) {
+		for (xmlNode *k = n->children; k != nullptr; k = k->next) {
 			xmlChar *name = xmlGetProp(k, (const xmlChar *)"name");
 
-			if (name == NULL)
+			if (name == nullptr)
 				continue;
 			options_init(&options);
 			if (strcmp((const char *)n->name, "actions") == 0) {
@@ -128,5 +125,5 @@ int main(void)
 		cmocka_unit_test(the_metadata_describe_it),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -29,15 +29,17 @@ static FILE *input;
 static const struct health *judged;
 
 void __wrap_detect_this_node(struct health *h);
-void __wrap_detect_links(struct health *h) __attribute__((alias("__wrap_detect_this_node")));
-void __wrap_detect_cib(struct health *h) __attribute__((alias("__wrap_detect_this_node")));
-void __wrap_detect_failed_actions(struct health *h)
-	__attribute__((alias("__wrap_detect_this_node")));
-void __wrap_detect_unmanaged(struct health *h) __attribute__((alias("__wrap_detect_this_node")));
+[[gnu::alias("__wrap_detect_this_node")]]
+void __wrap_detect_links(struct health *h);
+[[gnu::alias("__wrap_detect_this_node")]]
+void __wrap_detect_cib(struct health *h);
+[[gnu::alias("__wrap_detect_this_node")]]
+void __wrap_detect_failed_actions(struct health *h);
+[[gnu::alias("__wrap_detect_this_node")]]
+void __wrap_detect_unmanaged(struct health *h);
 
-void __wrap_detect_this_node(struct health *h)
+void __wrap_detect_this_node(struct health *)
 {
-	(void)h;
 }
 
 static void begin(void)
@@ -52,10 +54,8 @@ static void begin(void)
 		      rules);
 }
 
-static int show_metrics(int argc, char **argv)
+static int show_metrics(int, char **)
 {
-	(void)argc;
-	(void)argv;
 	status_prometheus_up(judged->s->node_count != 0);
 	if (judged->s->node_count != 0)
 		status_prometheus(judged);
@@ -68,8 +68,8 @@ static int show_metrics(int argc, char **argv)
 static void publish(uint32_t n, const struct health *h, uint32_t from, uint32_t until)
 {
 	judged = h;
-	assert_int_equal(call(show_metrics, "show", NULL), 0);
-	for (char *line = strtok(out, "\n"); line != NULL; line = strtok(NULL, "\n")) {
+	assert_int_equal(call(show_metrics, "show", nullptr), 0);
+	for (char *line = strtok(out, "\n"); line != nullptr; line = strtok(nullptr, "\n")) {
 		int name = (int)strcspn(line, "{ ");
 		const char *value = strrchr(line, ' ');
 		int labels = line[name] == '{' ? (int)(value - line) - name - 2 : 0;
@@ -112,7 +112,7 @@ static void publish_both(struct lab *l)
 	publish_always(2, examine(l, 2));
 }
 
-/* in: only, the one alert that fires, or NULL. */
+/* in: only, the one alert that fires, or nullptr. */
 static void expect(const struct alert *only, const char *summary)
 {
 	(void)fputs("  alert_rule_test:\n", input);
@@ -124,7 +124,7 @@ static void expect(const struct alert *only, const char *summary)
 			      "    exp_alerts:\n    - exp_labels: {severity: %s%s}\n"
 			      "      exp_annotations: {summary: \"%s\", description: \"%s\"}\n",
 			      a->severity,
-			      strstr(summary, "Cluster web") != NULL ? ", cluster: web" : "",
+			      strstr(summary, "Cluster web") != nullptr ? ", cluster: web" : "",
 			      summary, a->description);
 	}
 	assert_int_equal(fclose(input), 0);
@@ -137,7 +137,7 @@ static struct lab *new_cluster(uint32_t count)
 {
 	if (system("command -v promtool >/dev/null") != 0)
 		skip_because("needs promtool");
-	files.corosync_conf = NULL;
+	files.corosync_conf = nullptr;
 	begin();
 	return cluster_new((struct shape){ .nodes = 2, .arbiters = count });
 }
@@ -149,49 +149,45 @@ static void cut_arbiter(struct lab *l)
 	lab_run(l, 120000);
 }
 
-static void a_healthy_cluster_raises_none(void **state)
+static void a_healthy_cluster_raises_none(void **)
 {
 	struct lab *l = new_cluster(1);
 
-	(void)state;
 	publish_both(l);
-	expect(NULL, NULL);
+	expect(nullptr, nullptr);
 	free(l);
 }
 
-static void a_lost_arbiter_raises_one_unless_it_is_accepted(void **state)
+static void a_lost_arbiter_raises_one_unless_it_is_accepted(void **)
 {
 	struct lab *l = new_cluster(1);
 
-	(void)state;
 	cut_arbiter(l);
 	publish_both(l);
 	expect(critical, "Cluster web: witness-silent");
 	begin();
 	files.corosync_conf = CONF("witness-silent");
 	publish_both(l);
-	expect(NULL, NULL);
+	expect(nullptr, nullptr);
 	free(l);
 }
 
-static void one_of_three_arbiters_raises_a_warning(void **state)
+static void one_of_three_arbiters_raises_a_warning(void **)
 {
 	struct lab *l = new_cluster(3);
 
-	(void)state;
 	cut_arbiter(l);
 	publish_both(l);
 	expect(at_risk, "Cluster web: witness-silent");
 	free(l);
 }
 
-static void a_dead_node_raises_one_with_the_services_that_are_down(void **state)
+static void a_dead_node_raises_one_with_the_services_that_are_down(void **)
 {
 	static const char *const down[] = { "web", "db" };
 	static struct health outage;
 	struct lab *l = new_cluster(1);
 
-	(void)state;
 	publish(2, examine(l, 2), 0, 1);
 	power_off(l, 1);
 	lab_run(l, 14000);
@@ -204,12 +200,11 @@ static void a_dead_node_raises_one_with_the_services_that_are_down(void **state)
 	free(l);
 }
 
-static void a_node_without_qarbd_raises_one(void **state)
+static void a_node_without_qarbd_raises_one(void **)
 {
 	const struct ctl_reply reply = { COMMAND_FAILED, .message = "qarbd does not answer" };
 	struct lab *l = new_cluster(1);
 
-	(void)state;
 	publish_always(1, examine(l, 1));
 	files.corosync_conf = CONF("no-status");
 	publish_always(2, health_without_status(&reply));
@@ -217,11 +212,10 @@ static void a_node_without_qarbd_raises_one(void **state)
 	free(l);
 }
 
-static void missing_or_old_metrics_raise_one(void **state)
+static void missing_or_old_metrics_raise_one(void **)
 {
 	struct lab *l = new_cluster(1);
 
-	(void)state;
 	/* The file of n2 has always been empty. */
 	publish_always(1, examine(l, 1));
 	write_file(2, "0+60x20");
@@ -243,16 +237,15 @@ static void missing_or_old_metrics_raise_one(void **state)
 	free(l);
 }
 
-static void the_old_file_of_a_node_that_boots_raises_none(void **state)
+static void the_old_file_of_a_node_that_boots_raises_none(void **)
 {
 	struct lab *l = new_cluster(1);
 
-	(void)state;
 	publish_always(1, examine(l, 1));
 	cut_arbiter(l);
 	publish(2, examine(l, 2), MINUTES - 3, MINUTES);
 	write_file(2, "_x17 0+0x3");
-	expect(NULL, NULL);
+	expect(nullptr, nullptr);
 	free(l);
 }
 

@@ -14,22 +14,20 @@ static const uint32_t first[] = { 1 };
 static const uint32_t second[] = { 2 };
 static const uint32_t three[] = { 1, 2, 3 };
 
-static void both_nodes_of_a_ring_cast(void **state)
+static void both_nodes_of_a_ring_cast(void **)
 {
 	struct lab *l = lab_ring_of_two();
 
-	(void)state;
 	assert_int_equal(l->node[0].last_poll, ANSWER_YES);
 	assert_int_equal(l->node[1].last_poll, ANSWER_YES);
 	free(l);
 }
 
-static void nobody_casts_before_the_old_holders_have_stopped(void **state)
+static void nobody_casts_before_the_old_holders_have_stopped(void **)
 {
 	struct lab *l = lab_new(2);
 	struct timings t = timing_of(&l->policy);
 
-	(void)state;
 	lab_start(l, 0, 101);
 	lab_view(l, 0, 5, first, 1);
 	lab_run(l, timing_takeover_ms(&t) - 200);
@@ -39,11 +37,10 @@ static void nobody_casts_before_the_old_holders_have_stopped(void **state)
 	free(l);
 }
 
-static void survivor_takes_over_at_its_new_ring(void **state)
+static void survivor_takes_over_at_its_new_ring(void **)
 {
 	struct lab *l = lab_ring_of_two();
 
-	(void)state;
 	l->node[0].up = false;
 	lab_run(l, 2200);
 	assert_int_equal(l->node[1].pub.answer, ANSWER_YES);
@@ -54,11 +51,10 @@ static void survivor_takes_over_at_its_new_ring(void **state)
 	free(l);
 }
 
-static void split_goes_to_the_lowest_and_the_other_stops_first(void **state)
+static void split_goes_to_the_lowest_and_the_other_stops_first(void **)
 {
 	struct lab *l = lab_ring_of_two();
 
-	(void)state;
 	lab_view(l, 0, 6, first, 1);
 	lab_view(l, 1, 6, second, 1);
 	for (int i = 0; i < 300; i++) {
@@ -72,11 +68,10 @@ static void split_goes_to_the_lowest_and_the_other_stops_first(void **state)
 	free(l);
 }
 
-static void a_healed_split_grants_both_and_never_votes_no_to_the_holder(void **state)
+static void a_healed_split_grants_both_and_never_votes_no_to_the_holder(void **)
 {
 	struct lab *l = lab_ring_of_two();
 
-	(void)state;
 	lab_view(l, 0, 6, first, 1);
 	lab_view(l, 1, 6, second, 1);
 	lab_run(l, 1000);
@@ -92,11 +87,10 @@ static void a_healed_split_grants_both_and_never_votes_no_to_the_holder(void **s
 	free(l);
 }
 
-static void a_restarted_decider_resumes_within_its_lease(void **state)
+static void a_restarted_decider_resumes_within_its_lease(void **)
 {
 	struct lab *l = lab_ring_of_two();
 
-	(void)state;
 	lab_start(l, 0, 101);
 	lab_view(l, 0, 5, both, 2);
 	for (int i = 0; i < 3000; i++) {
@@ -108,11 +102,10 @@ static void a_restarted_decider_resumes_within_its_lease(void **state)
 	free(l);
 }
 
-static void a_node_without_its_disk_votes_no_after_the_lease(void **state)
+static void a_node_without_its_disk_votes_no_after_the_lease(void **)
 {
 	struct lab *l = lab_ring_of_two();
 
-	(void)state;
 	l->node[1].path = false;
 	lab_run(l, l->policy.hold_ms + l->policy.interval_ms + 5);
 	assert_int_equal(l->node[1].last_poll, ANSWER_NO);
@@ -125,11 +118,10 @@ static void a_node_without_its_disk_votes_no_after_the_lease(void **state)
 
 /* corosync's sync waits for every member's poll: one without its disk must not hold up the others.
  */
-static void a_node_without_its_disk_votes_no_to_a_new_ring_at_once(void **state)
+static void a_node_without_its_disk_votes_no_to_a_new_ring_at_once(void **)
 {
 	struct lab *l = lab_ring_of_two();
 
-	(void)state;
 	l->node[1].path = false;
 	lab_run(l, 1000);
 	assert_int_equal(l->node[1].last_poll, ANSWER_NO);
@@ -141,12 +133,11 @@ static void a_node_without_its_disk_votes_no_to_a_new_ring_at_once(void **state)
 	free(l);
 }
 
-static void leaving_votes_no_and_writes_the_slot_before_it_ends(void **state)
+static void leaving_votes_no_and_writes_the_slot_before_it_ends(void **)
 {
 	struct lab *l = lab_ring_of_two();
 	struct event e = { .type = EVENT_LEAVE };
 
-	(void)state;
 	lab_step(l, &l->node[0], &e);
 	lab_run(l, 100);
 	assert_true(l->node[0].left);
@@ -161,11 +152,10 @@ static void leaving_votes_no_and_writes_the_slot_before_it_ends(void **state)
 	free(l);
 }
 
-static void a_returning_node_is_added_without_a_no_to_the_survivor(void **state)
+static void a_returning_node_is_added_without_a_no_to_the_survivor(void **)
 {
 	struct lab *l = lab_ring_of_two();
 
-	(void)state;
 	l->node[0].up = false;
 	lab_run(l, 2200);
 	lab_view(l, 1, 6, second, 1);
@@ -183,12 +173,11 @@ static void a_returning_node_is_added_without_a_no_to_the_survivor(void **state)
 	free(l);
 }
 
-static void a_write_that_hangs_is_never_followed_by_another(void **state)
+static void a_write_that_hangs_is_never_followed_by_another(void **)
 {
 	struct lab *l = lab_ring_of_two();
 	uint64_t token;
 
-	(void)state;
 	l->node[1].path = false;
 	lab_run(l, 300);
 	token = l->node[1].token;
@@ -197,11 +186,10 @@ static void a_write_that_hangs_is_never_followed_by_another(void **state)
 	free(l);
 }
 
-static void an_own_slot_that_does_not_read_back_puts_the_disk_out_of_use(void **state)
+static void an_own_slot_that_does_not_read_back_puts_the_disk_out_of_use(void **)
 {
 	struct lab *l = lab_ring_of_two();
 
-	(void)state;
 	while (!l->node[1].read_due)
 		lab_run(l, 1);
 	l->disk[1].sequence -= 2;
@@ -213,11 +201,10 @@ static void an_own_slot_that_does_not_read_back_puts_the_disk_out_of_use(void **
 }
 
 /* A copy of a machine takes the slot over if this node rests for longer than the copy watches. */
-static void a_slot_that_a_copy_of_this_node_has_written_is_no_older_state(void **state)
+static void a_slot_that_a_copy_of_this_node_has_written_is_no_older_state(void **)
 {
 	struct lab *l = lab_ring_of_two();
 
-	(void)state;
 	while (!l->node[1].read_due)
 		lab_run(l, 1);
 	l->disk[1].incarnation++;
@@ -235,9 +222,8 @@ static void lab_split(struct lab *l)
 	lab_run(l, 1000);
 }
 
-static void a_restarted_holder_keeps_the_vote_against_the_other_partition(void **state)
+static void a_restarted_holder_keeps_the_vote_against_the_other_partition(void **)
 {
-	(void)state;
 	for (uint32_t offset_ms = 0; offset_ms < 120; offset_ms++) {
 		struct lab *l = lab_ring_of_two();
 
@@ -254,9 +240,8 @@ static void a_restarted_holder_keeps_the_vote_against_the_other_partition(void *
 	}
 }
 
-static void a_stall_of_the_whole_disk_moves_no_grant(void **state)
+static void a_stall_of_the_whole_disk_moves_no_grant(void **)
 {
-	(void)state;
 	for (uint32_t back_first = 0; back_first < 2; back_first++) {
 		struct lab *l = lab_ring_of_two();
 
@@ -273,12 +258,11 @@ static void a_stall_of_the_whole_disk_moves_no_grant(void **state)
 	}
 }
 
-static void a_corosync_that_ended_is_not_waited_for(void **state)
+static void a_corosync_that_ended_is_not_waited_for(void **)
 {
 	struct lab *l = lab_ring_of_two();
 	struct event gone = { .type = EVENT_COROSYNC };
 
-	(void)state;
 	lab_step(l, &l->node[0], &gone);
 	memset(&l->node[0].voter, 0, sizeof(l->node[0].voter));
 	lab_view(l, 1, 6, second, 1);
@@ -311,12 +295,11 @@ static uint64_t booted_ms(const struct lab *l)
 	return timing_takeover_ms(&t);
 }
 
-static void a_node_that_has_booted_waits_for_the_ring_of_a_survivor(void **state)
+static void a_node_that_has_booted_waits_for_the_ring_of_a_survivor(void **)
 {
 	struct lab *l = lab_booted();
 	uint64_t wait_ms = timing_detection_ms(&l->policy) + l->policy.settle_ms;
 
-	(void)state;
 	for (uint64_t i = 0; i < booted_ms(l) + wait_ms; i++) {
 		lab_run(l, 1);
 		assert_int_equal(l->node[1].last_poll, ANSWER_YES);
@@ -328,11 +311,10 @@ static void a_node_that_has_booted_waits_for_the_ring_of_a_survivor(void **state
 	free(l);
 }
 
-static void a_node_that_has_booted_does_not_wait_for_the_dead(void **state)
+static void a_node_that_has_booted_does_not_wait_for_the_dead(void **)
 {
 	struct lab *l = lab_booted();
 
-	(void)state;
 	lab_run(l, booted_ms(l) + 100);
 	l->node[1].up = false;
 	lab_run(l, booted_ms(l) + 200);
@@ -340,11 +322,10 @@ static void a_node_that_has_booted_does_not_wait_for_the_dead(void **state)
 	free(l);
 }
 
-static void a_node_that_was_rebooted_is_no_member_of_the_last_grant(void **state)
+static void a_node_that_was_rebooted_is_no_member_of_the_last_grant(void **)
 {
 	struct lab *l = lab_booted();
 
-	(void)state;
 	lab_run(l, booted_ms(l) + 300);
 	lab_view(l, 1, 7, second, 1);
 	for (int i = 0; i < 3000; i++) {
@@ -373,11 +354,10 @@ static struct lab *lab_booted_of_three(void)
 	return l;
 }
 
-static void a_daemon_that_starts_again_and_again_makes_nobody_wait_forever(void **state)
+static void a_daemon_that_starts_again_and_again_makes_nobody_wait_forever(void **)
 {
 	struct lab *l = lab_booted_of_three();
 
-	(void)state;
 	for (int i = 0; i < 10; i++) {
 		l->node[2].up = false;
 		lab_run(l, 1200);
@@ -391,12 +371,11 @@ static void a_daemon_that_starts_again_and_again_makes_nobody_wait_forever(void 
 }
 
 /* Each time it is seen running once, casting nothing, and silent when it could be called live. */
-static void a_daemon_that_dies_at_its_start_makes_nobody_wait_forever(void **state)
+static void a_daemon_that_dies_at_its_start_makes_nobody_wait_forever(void **)
 {
 	struct lab *l = lab_booted_of_three();
 	struct slot *s = &l->disk[2];
 
-	(void)state;
 	l->node[2].up = false;
 	for (int i = 0; i < 10; i++) {
 		lab_run(l, 1700);
@@ -413,11 +392,10 @@ static void a_daemon_that_dies_at_its_start_makes_nobody_wait_forever(void **sta
 
 /* One of three arbiters is away, and another one falls out. When the first one is back, the other
  * nodes would believe that this node still leads. */
-static void a_node_that_has_too_few_arbiters_does_not_publish_that_it_leads(void **state)
+static void a_node_that_has_too_few_arbiters_does_not_publish_that_it_leads(void **)
 {
 	static struct arb a;
 
-	(void)state;
 	a.policy.arbiter_count = 3;
 	a.agreed = true;
 	a.arbiter[1].phase = a.arbiter[2].phase = DISK_BEATING;
@@ -431,11 +409,10 @@ static void a_node_that_has_too_few_arbiters_does_not_publish_that_it_leads(void
 /* Nodes 2 and 3 are granted their ring while node 1 is without the disk. Then the nodes lose
  * contact, the grant is revoked, node 3 is dead, and node 1 leads. Its earlier ring with them does
  * not count any more. */
-static void a_node_that_missed_the_last_grant_is_no_member_of_it(void **state)
+static void a_node_that_missed_the_last_grant_is_no_member_of_it(void **)
 {
 	struct lab *l = lab_new(3);
 
-	(void)state;
 	lab_form(l, 3);
 	l->node[0].path = false;
 	lab_view(l, 0, 6, first, 1);
@@ -460,12 +437,11 @@ static void a_node_that_missed_the_last_grant_is_no_member_of_it(void **state)
 
 /* Node 1 was granted and is rebooted: its slot shows the new corosync instance when node 2 is
  * added. */
-static void growth_names_nobody_again(void **state)
+static void growth_names_nobody_again(void **)
 {
 	struct lab *l = lab_new(3);
 	const struct grant *g = &l->disk[2].value.grant;
 
-	(void)state;
 	for (uint32_t i = 0; i < 3; i += 2) {
 		lab_start(l, i, 101 + i);
 		lab_view(l, i, 5, three, 3);
@@ -487,12 +463,11 @@ static void growth_names_nobody_again(void **state)
 }
 
 /* Nothing of a device that is not registered is counted, in whatever ring. */
-static void a_member_without_a_registered_device_is_not_waited_for(void **state)
+static void a_member_without_a_registered_device_is_not_waited_for(void **)
 {
 	struct lab *l = lab_ring_of_two();
 	struct event e = { .type = EVENT_DEVICE };
 
-	(void)state;
 	e.u.device.node_id = 2;
 	l->node[1].voter.registered = false;
 	lab_step(l, &l->node[1], &e);
@@ -520,13 +495,12 @@ static void hello_of(struct lab *l, uint32_t arbiter_index, uint64_t incarnation
 }
 
 /* One disk here, three there: after a split each side would have most of its own list. */
-static void a_node_that_has_the_shorter_list_of_arbiters_stops(void **state)
+static void a_node_that_has_the_shorter_list_of_arbiters_stops(void **)
 {
 	static const uint32_t alone[] = { 1 };
 	struct lab *l = lab_ring_of_two();
 	struct one *n = &l->node[0];
 
-	(void)state;
 	hello_of(l, 2, 777);
 	lab_run(l, 100);
 	assert_int_equal(n->last_poll, ANSWER_NO);
@@ -545,12 +519,11 @@ static void a_node_that_has_the_shorter_list_of_arbiters_stops(void **state)
 	free(l);
 }
 
-static void a_longer_list_outside_the_ring_is_none_of_its_business(void **state)
+static void a_longer_list_outside_the_ring_is_none_of_its_business(void **)
 {
 	static const uint32_t alone[] = { 1 };
 	struct lab *l = lab_ring_of_two();
 
-	(void)state;
 	l->node[1].up = false;
 	lab_view(l, 0, 6, alone, 1);
 	lab_run(l, 10000);
@@ -593,5 +566,5 @@ int main(void)
 		cmocka_unit_test(a_longer_list_outside_the_ring_is_none_of_its_business),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

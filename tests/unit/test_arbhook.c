@@ -44,13 +44,12 @@ static void configure(const char *more)
 	LATEST_PUT(&m->config, &c);
 }
 
-static int start(void **state)
+static int start(void **)
 {
 	static struct config c;
 
-	(void)state;
 	m = shm_create();
-	if (m == NULL || !fixture_folder_make() || !fixture_file("marks", 0, marks))
+	if (m == nullptr || !fixture_folder_make() || !fixture_file("marks", 0, marks))
 		return -1;
 	memset(&c, 0, sizeof(c));
 	(void)snprintf(c.cluster_name, sizeof(c.cluster_name), "demo");
@@ -65,11 +64,10 @@ static int start(void **state)
 	return 0;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	checkrun_drop(&h.run);
-	while (waitpid(-1, NULL, 0) > 0)
+	while (waitpid(-1, nullptr, 0) > 0)
 		;
 	(void)fixture_folder_remove();
 	return 0;
@@ -106,7 +104,7 @@ static const char *hook_output(void)
 		struct timespec t = { .tv_nsec = 2000000 };
 
 		arbhook_round(&h, now_ms);
-		(void)nanosleep(&t, NULL);
+		(void)nanosleep(&t, nullptr);
 	}
 	assert_int_equal(h.run.pid, 0);
 	f = fopen(marks, "re");
@@ -116,9 +114,8 @@ static const char *hook_output(void)
 	return text;
 }
 
-static void the_program_is_run_for_a_loss_and_for_the_return(void **state)
+static void the_program_is_run_for_a_loss_and_for_the_return(void **)
 {
-	(void)state;
 	configure("");
 	sample(3, 0);
 	assert_string_equal(hook_output(), "");
@@ -130,9 +127,8 @@ static void the_program_is_run_for_a_loss_and_for_the_return(void **state)
 					   "two words: san1 back, 0 of 3, demo 7\n");
 }
 
-static void a_short_pause_is_no_loss(void **state)
+static void a_short_pause_is_no_loss(void **)
 {
-	(void)state;
 	configure("");
 	sample(3, 0);
 	for (int i = 0; i < 5; i++) {
@@ -142,9 +138,8 @@ static void a_short_pause_is_no_loss(void **state)
 	assert_string_equal(hook_output(), "");
 }
 
-static void an_arbiter_that_is_not_there_at_the_start_is_lost_after_a_while(void **state)
+static void an_arbiter_that_is_not_there_at_the_start_is_lost_after_a_while(void **)
 {
-	(void)state;
 	configure("");
 	sample(ARBHOOK_SAMPLES_AT_START, 4);
 	assert_string_equal(hook_output(), "");
@@ -153,11 +148,10 @@ static void an_arbiter_that_is_not_there_at_the_start_is_lost_after_a_while(void
 }
 
 /* If an arbiter changes while the program runs, only its final state is reported, if at all. */
-static void one_runs_at_a_time(void **state)
+static void one_runs_at_a_time(void **)
 {
 	char go[BLKDEV_PATH_SIZE];
 
-	(void)state;
 	configure("mkdir \"$0.lock\" || exit 1\n"
 		  "while [ ! -e \"${0%/*}/go\" ]; do sleep 0.02; done\nrmdir \"$0.lock\"");
 	sample(3, 0);
@@ -172,11 +166,10 @@ static void one_runs_at_a_time(void **state)
 					   "two words: san2 lost, 2 of 3, demo 7\n");
 }
 
-static void a_program_that_hangs_is_killed(void **state)
+static void a_program_that_hangs_is_killed(void **)
 {
 	struct log_record r;
 
-	(void)state;
 	configure("sleep 60");
 	h.timeout_ms = 200;
 	sample(3, 0);
@@ -186,9 +179,8 @@ static void a_program_that_hangs_is_killed(void **state)
 	assert_non_null(strstr(r.text, "on_arbiter arbiter=san0: timed out after "));
 }
 
-static void a_silent_decider_causes_no_event(void **state)
+static void a_silent_decider_causes_no_event(void **)
 {
-	(void)state;
 	configure("");
 	sample(3, 0);
 	sample(1, 7);
@@ -199,9 +191,8 @@ static void a_silent_decider_causes_no_event(void **state)
 	assert_string_equal(hook_output(), "");
 }
 
-static void a_restarted_process_reports_nothing_twice(void **state)
+static void a_restarted_process_reports_nothing_twice(void **)
 {
-	(void)state;
 	configure("");
 	sample(3, 0);
 	sample(3, 1);
@@ -214,9 +205,8 @@ static void a_restarted_process_reports_nothing_twice(void **state)
 					   "two words: san0 back, 0 of 3, demo 7\n");
 }
 
-static void without_a_program_nobody_is_asked(void **state)
+static void without_a_program_nobody_is_asked(void **)
 {
-	(void)state;
 	for (int i = 0; i < 5; i++)
 		arbhook_round(&h, now_ms += ARBHOOK_SAMPLE_MS);
 	assert_int_equal(atomic_load(&m->report_wanted), 0);
@@ -240,5 +230,5 @@ int main(void)
 		cmocka_unit_test_setup_teardown(without_a_program_nobody_is_asked, start, end),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -160,29 +160,25 @@ static void meet_stale_in_any_order(uint64_t ballot)
 	}
 }
 
-static void an_arbiter_of_an_earlier_set_hides_no_node(void **state)
+static void an_arbiter_of_an_earlier_set_hides_no_node(void **)
 {
-	(void)state;
 	meet_stale_in_any_order(1);
 }
 
-static void its_higher_ballot_does_not_replace_the_set(void **state)
+static void its_higher_ballot_does_not_replace_the_set(void **)
 {
-	(void)state;
 	meet_stale_in_any_order(50);
 }
 
-static void its_blocks_do_not_count_without_a_value_either(void **state)
+static void its_blocks_do_not_count_without_a_value_either(void **)
 {
-	(void)state;
 	meet_stale_in_any_order(0);
 }
 
-static void a_round_goes_on_when_a_slot_verifies_again(void **state)
+static void a_round_goes_on_when_a_slot_verifies_again(void **)
 {
 	struct lab *l = cluster(10);
 
-	(void)state;
 	paths[0][2].takes_ms = NEVER_MS;
 	paths[0][1].garbled = slot_bit(1);
 	lab_run(l, l->policy.interval_ms + 30);
@@ -196,12 +192,11 @@ static void a_round_goes_on_when_a_slot_verifies_again(void **state)
 }
 
 /* Node 2 claims that it wrote a block which the first arbiter does not show. */
-static void a_corrupt_slot_does_not_prove_that_an_arbiter_is_shared(void **state)
+static void a_corrupt_slot_does_not_prove_that_an_arbiter_is_shared(void **)
 {
 	struct lab *l = cluster(10);
 	struct event e = { .type = EVENT_HELLO };
 
-	(void)state;
 	e.u.hello.node_id = 2;
 	e.u.hello.incarnation = disks[0].slot[1].slot.incarnation;
 	e.u.hello.sequence = disks[0].slot[1].slot.sequence + 1000000;
@@ -217,11 +212,10 @@ static void a_corrupt_slot_does_not_prove_that_an_arbiter_is_shared(void **state
 }
 
 /* Two daemons of node 2 wrote their claim to one arbiter each, and died. */
-static void two_starts_with_one_claim_are_no_sign_of_life(void **state)
+static void two_starts_with_one_claim_are_no_sign_of_life(void **)
 {
 	struct lab *l = cluster(10);
 
-	(void)state;
 	l->node[1].up = false;
 	for (uint32_t k = 0; k < 2; k++) {
 		struct slot *s = &disks[k].slot[1].slot;
@@ -241,12 +235,11 @@ static void two_starts_with_one_claim_are_no_sign_of_life(void **state)
 }
 
 /* So others may not notice a claim, and they count on the watchdog of a node that seems silent. */
-static void a_claim_alone_does_not_feed_the_watchdog(void **state)
+static void a_claim_alone_does_not_feed_the_watchdog(void **)
 {
 	struct lab *l = cluster(10);
 	const struct arb *a = &l->node[1].arb;
 
-	(void)state;
 	start(l, 1, 102, 0);
 	for (uint32_t t = 0; t < 100 && !a->round.claimed; t++)
 		lab_run(l, 1);
@@ -270,11 +263,10 @@ static uint64_t proven_ms(const struct lab *l, uint32_t k)
 	return d->peer[1].silent_ms - d->beat_age_ms;
 }
 
-static void a_block_ends_a_silence_before_the_round_is_complete(void **state)
+static void a_block_ends_a_silence_before_the_round_is_complete(void **)
 {
 	struct lab *l = cluster(10);
 
-	(void)state;
 	l->node[1].up = false;
 	lab_run(l, 3000);
 	assert_true(proven_ms(l, 0) > 2000);
@@ -286,11 +278,10 @@ static void a_block_ends_a_silence_before_the_round_is_complete(void **state)
 	free(l);
 }
 
-static void a_corrupt_slot_proves_no_silence(void **state)
+static void a_corrupt_slot_proves_no_silence(void **)
 {
 	struct lab *l = cluster(10);
 
-	(void)state;
 	l->node[1].up = false;
 	paths[0][0].garbled = slot_bit(1);
 	lab_run(l, 3000);
@@ -301,12 +292,11 @@ static void a_corrupt_slot_proves_no_silence(void **state)
 
 /* A block of the previous incarnation may follow the claim. fence_qarb would take that for a
  * reboot. */
-static void a_claim_alone_is_no_daemon_at_work(void **state)
+static void a_claim_alone_is_no_daemon_at_work(void **)
 {
 	static struct arb_status s;
 	struct lab *l = cluster(10);
 
-	(void)state;
 	arb_report(&l->node[0].arb, l->now_ms, &s);
 	assert_true(s.disk[0].peer[1].at_work);
 	l->node[1].up = false;
@@ -325,12 +315,11 @@ static void a_claim_alone_is_no_daemon_at_work(void **state)
 
 /* Other nodes may still go by a block of the predecessor, which shows that the watchdog is armed.
  */
-static void a_claim_alone_does_not_disarm_the_watchdog(void **state)
+static void a_claim_alone_does_not_disarm_the_watchdog(void **)
 {
 	struct lab *l = cluster(10);
 	const struct arb *a = &l->node[1].arb;
 
-	(void)state;
 	paths[1][1].takes_ms = 3;
 	paths[1][2].takes_ms = NEVER_MS;
 	start(l, 1, 102, 0);
@@ -355,7 +344,7 @@ static void reload(struct lab *l, const struct policy *p)
 
 /* A block with a shorter hold is on one arbiter only, and its round is given up. Other nodes may go
  * by that block. So a longer hold must wait for a complete round again. */
-static void a_longer_hold_waits_for_a_block_that_was_given_up(void **state)
+static void a_longer_hold_waits_for_a_block_that_was_given_up(void **)
 {
 	struct lab *l = cluster(10);
 	const struct arb *a = &l->node[0].arb;
@@ -367,7 +356,6 @@ static void a_longer_hold_waits_for_a_block_that_was_given_up(void **state)
 				 .consensus_ms = 1200,
 				 .arbiter_count = ARBITERS };
 
-	(void)state;
 	timing_derive(&longer);
 	reload(l, &longer);
 	lab_run(l, 1000);
@@ -400,12 +388,11 @@ static uint64_t repaired_at(struct lab *l, uint64_t uptime_ms)
 	return disks[0].slot[1].slot.sequence;
 }
 
-static void a_second_repair_after_a_reboot_is_no_rollback(void **state)
+static void a_second_repair_after_a_reboot_is_no_rollback(void **)
 {
 	struct lab *l = cluster(10);
 	uint64_t first;
 
-	(void)state;
 	l->node[0].up = false;
 	first = repaired_at(l, 864000000);
 	assert_true(repaired_at(l, 60000) > first);
@@ -413,12 +400,11 @@ static void a_second_repair_after_a_reboot_is_no_rollback(void **state)
 }
 
 /* The node may have rebooted in that pause. fence_qarb would take its next block for a reboot. */
-static void a_block_from_before_a_pause_is_no_daemon_at_work(void **state)
+static void a_block_from_before_a_pause_is_no_daemon_at_work(void **)
 {
 	static struct arb_status s;
 	struct lab *l = cluster(10);
 
-	(void)state;
 	l->node[1].up = false;
 	lab_run(l, 200);
 	paths[0][0].takes_ms = paths[0][1].takes_ms = NEVER_MS;
@@ -431,12 +417,11 @@ static void a_block_from_before_a_pause_is_no_daemon_at_work(void **state)
 	free(l);
 }
 
-static void a_node_is_gone_when_most_arbiters_show_its_silence(void **state)
+static void a_node_is_gone_when_most_arbiters_show_its_silence(void **)
 {
 	static struct arb_status s;
 	struct lab *l = cluster(10);
 
-	(void)state;
 	l->node[1].up = false;
 	lab_view(l, 0, 6, ids, 1);
 	paths[0][0].takes_ms = NEVER_MS;
@@ -452,12 +437,11 @@ static void a_node_is_gone_when_most_arbiters_show_its_silence(void **state)
 }
 
 /* The hello comes while a read is under way, and that read is slower than the takeover time. */
-static void an_old_read_does_not_contradict_a_hello(void **state)
+static void an_old_read_does_not_contradict_a_hello(void **)
 {
 	struct lab *l = cluster(10);
 	struct event e = { .type = EVENT_HELLO };
 
-	(void)state;
 	while (l->node[0].arb.arbiter[0].io != CYCLE_READING)
 		lab_run(l, 1);
 	paths[0][0].takes_ms = 3000;
@@ -495,5 +479,5 @@ int main(void)
 		cmocka_unit_test(an_old_read_does_not_contradict_a_hello),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -25,9 +25,8 @@ enum rc __wrap_statefile_read(const char *dir, const char *name, char *line, siz
 	return stored[0] != 0 ? RC_OK : RC_NOTFOUND;
 }
 
-enum rc __wrap_statefile_write(const char *dir, const char *name, const char *line)
+enum rc __wrap_statefile_write(const char *, const char *name, const char *line)
 {
-	(void)dir;
 	assert_string_equal(name, "awaited-primary");
 	(void)snprintf(stored, sizeof(stored), "%s", line);
 	writes++;
@@ -72,7 +71,7 @@ static void play(const struct moment *c)
 	assert_true(writes <= 1);
 }
 
-static void only_with_a_qnetd_each_node_records_its_peer(void **state)
+static void only_with_a_qnetd_each_node_records_its_peer(void **)
 {
 	static const struct moment cases[] = {
 		{ .qnetd = true, .before = "", .after = "3" },
@@ -82,12 +81,11 @@ static void only_with_a_qnetd_each_node_records_its_peer(void **state)
 		{ .before = "", .after = "" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++)
 		play(&cases[i]);
 }
 
-static void only_a_primary_that_has_the_vote_removes_the_record(void **state)
+static void only_a_primary_that_has_the_vote_removes_the_record(void **)
 {
 	static const struct moment cases[] = {
 		{ .primary = true, .before = "3", .after = "" },
@@ -97,7 +95,6 @@ static void only_a_primary_that_has_the_vote_removes_the_record(void **state)
 		{ .alone = true, .primary = true, .undecided = true, .before = "3", .after = "3" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++)
 		play(&cases[i]);
 }
@@ -109,5 +106,5 @@ int main(void)
 		cmocka_unit_test(only_a_primary_that_has_the_vote_removes_the_record),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -18,11 +18,10 @@ static char path[BLKDEV_PATH_SIZE];
 static const struct blkdev_known unknown;
 static struct blkdev_known known;
 
-static void what_is_no_device_is_not_opened(void **state)
+static void what_is_no_device_is_not_opened(void **)
 {
 	int fd;
 
-	(void)state;
 	assert_int_equal(blkdev_open("/nonexistent/disk", &fd), RC_NOTFOUND);
 	assert_int_equal(blkdev_open("/", &fd), RC_BADVALUE);
 	assert_int_equal(blkdev_open("/dev/null", &fd), RC_BADVALUE);
@@ -33,9 +32,8 @@ static void what_is_no_device_is_not_opened(void **state)
 
 /* statfs(2) names the filesystems: a file is shared on NFS alone, and some have no promise at all.
  */
-static void a_file_lies_somewhere(void **state)
+static void a_file_lies_somewhere(void **)
 {
-	(void)state;
 	assert_int_equal(blkdev_home_of(0xef53), BLKDEV_HOME_LOCAL); /* ext4 */
 	assert_int_equal(blkdev_home_of(0x6969), BLKDEV_HOME_NFS);
 	assert_int_equal(blkdev_home_of(0x01161970), BLKDEV_HOME_SHARED); /* gfs2 */
@@ -43,12 +41,11 @@ static void a_file_lies_somewhere(void **state)
 	assert_int_equal(blkdev_home_of(0xffffffffff534d42), BLKDEV_HOME_SHARED); /* cifs */
 }
 
-static void nothing_is_read_beyond_the_end(void **state)
+static void nothing_is_read_beyond_the_end(void **)
 {
 	uint8_t *buffer = blkdev_buffer(8192);
 	int fd;
 
-	(void)state;
 	assert_non_null(buffer);
 	assert_true(fixture_file("disk", 4096, path));
 	assert_int_equal(blkdev_open(path, &fd), RC_OK);
@@ -58,12 +55,11 @@ static void nothing_is_read_beyond_the_end(void **state)
 	free(buffer);
 }
 
-static void a_buffer_that_is_not_aligned_is_an_error_and_no_crash(void **state)
+static void a_buffer_that_is_not_aligned_is_an_error_and_no_crash(void **)
 {
 	uint8_t *buffer = blkdev_buffer(8192);
 	int fd;
 
-	(void)state;
 	assert_non_null(buffer);
 	assert_true(fixture_file("disk", 8192, path));
 	assert_int_equal(blkdev_open(path, &fd), RC_OK);
@@ -73,12 +69,11 @@ static void a_buffer_that_is_not_aligned_is_an_error_and_no_crash(void **state)
 	free(buffer);
 }
 
-static void what_was_written_is_read_and_the_rest_is_untouched(void **state)
+static void what_was_written_is_read_and_the_rest_is_untouched(void **)
 {
 	uint8_t *buffer = blkdev_buffer(3 * 4096);
 	int fd;
 
-	(void)state;
 	assert_non_null(buffer);
 	assert_true(fixture_file("disk", 3 * 4096, path));
 	assert_int_equal(blkdev_open(path, &fd), RC_OK);
@@ -92,12 +87,11 @@ static void what_was_written_is_read_and_the_rest_is_untouched(void **state)
 	free(buffer);
 }
 
-static void a_file_says_what_it_is(void **state)
+static void a_file_says_what_it_is(void **)
 {
 	struct blkdev_facts facts;
 	int fd;
 
-	(void)state;
 	assert_true(fixture_file("disk", 12345, path));
 	assert_int_equal(blkdev_open_reading(path, &fd), RC_OK);
 	assert_int_equal(blkdev_inspect(fd, &facts), RC_OK);
@@ -108,14 +102,13 @@ static void a_file_says_what_it_is(void **state)
 	assert_int_equal(blkdev_check_unused(path), RC_OK);
 }
 
-static void a_block_device_says_what_it_is(void **state)
+static void a_block_device_says_what_it_is(void **)
 {
 	struct blkdev_facts facts;
 	char file[BLKDEV_PATH_SIZE];
 	int loop;
 	int fd;
 
-	(void)state;
 	assert_true(fixture_file("disk", 1024 * 1024, file));
 	loop = fixture_loop(file, true, 4096, path);
 	if (loop < 0)
@@ -132,13 +125,12 @@ static void a_block_device_says_what_it_is(void **state)
 	(void)close(loop);
 }
 
-static void a_device_that_somebody_holds_is_in_use(void **state)
+static void a_device_that_somebody_holds_is_in_use(void **)
 {
 	char file[BLKDEV_PATH_SIZE];
 	int loop;
 	int holder;
 
-	(void)state;
 	assert_true(fixture_file("disk", 1024 * 1024, file));
 	loop = fixture_loop(file, false, 512, path);
 	if (loop < 0)
@@ -168,12 +160,11 @@ static void write_label(const char *name, const char *label, uint8_t uuid, char 
 	assert_true(fixture_put(file, copies, sizeof(copies), 0));
 }
 
-static void a_header_is_read_from_one_copy_if_need_be(void **state)
+static void a_header_is_read_from_one_copy_if_need_be(void **)
 {
 	struct disk_header h;
 	int fd;
 
-	(void)state;
 	write_label("disk", "unit", 1, path);
 	assert_int_equal(blkdev_open(path, &fd), RC_OK);
 	assert_int_equal(blkdev_read_header(fd, &h), RC_OK);
@@ -185,7 +176,7 @@ static void a_header_is_read_from_one_copy_if_need_be(void **state)
 	(void)close(fd);
 }
 
-static void a_label_is_found_unless_two_disks_have_it(void **state)
+static void a_label_is_found_unless_two_disks_have_it(void **)
 {
 	char label[NAME_SIZE];
 	char file[BLKDEV_PATH_SIZE];
@@ -195,7 +186,6 @@ static void a_label_is_found_unless_two_disks_have_it(void **state)
 	int loop;
 	int other;
 
-	(void)state;
 	(void)snprintf(label, sizeof(label), "unit-%d", (int)getpid());
 	assert_int_equal(blkdev_find_label("", label, &unknown, found, second, sizeof(found)),
 			 RC_NOTFOUND);
@@ -229,7 +219,7 @@ static void a_label_is_found_unless_two_disks_have_it(void **state)
 
 /* A disk with this label in a /sys and /dev of our own.
  * in: where, the directory below sys/devices, that of a partition in its disk's; wwid, of its SCSI
- * device, NULL for none; holder, the device that it is a part of, NULL for none. */
+ * device, nullptr for none; holder, the device that it is a part of, nullptr for none. */
 static void put_disk(const char *where, const char *label, uint8_t uuid, const char *wwid,
 		     const char *holder)
 {
@@ -251,7 +241,7 @@ static void put_disk(const char *where, const char *label, uint8_t uuid, const c
 		(void)snprintf(what, sizeof(what), "sys/devices/%s/partition", where);
 		text(what, "1\n");
 	}
-	if (wwid != NULL) {
+	if (wwid != nullptr) {
 		(void)snprintf(what, sizeof(what), "sys/devices/%s/device", where);
 		make_directory(what);
 		(void)snprintf(what, sizeof(what), "sys/devices/%s/device/wwid", where);
@@ -273,14 +263,14 @@ static void expect_label(const char *label, enum rc rc, const char *first, const
 	if (first[0] != 0)
 		in_root(first, want);
 	assert_string_equal(found, want);
-	if (other != NULL) {
+	if (other != nullptr) {
 		in_root(other, want);
 		assert_string_equal(second, want);
 	}
 }
 
 /* Before multipath has taken the paths of one disk, its world wide name identifies them. */
-static void only_paths_to_one_device_may_have_one_label(void **state)
+static void only_paths_to_one_device_may_have_one_label(void **)
 {
 	static const struct {
 		const char *label;
@@ -290,14 +280,13 @@ static void only_paths_to_one_device_may_have_one_label(void **state)
 	} table[] = {
 		{ "legs", { "naa.6001405b\n", "naa.6001405b\n" }, { 1, 1 }, true },
 		{ "snapshot", { "naa.6001405b\n", "naa.6001405c\n" }, { 1, 1 }, false },
-		{ "nameless", { NULL, NULL }, { 1, 1 }, false },
+		{ "nameless", { nullptr, nullptr }, { 1, 1 }, false },
 		{ "empty", { "\n", "\n" }, { 1, 1 }, false },
-		{ "half", { "naa.6001405b\n", NULL }, { 1, 1 }, false },
+		{ "half", { "naa.6001405b\n", nullptr }, { 1, 1 }, false },
 		/* One device cannot have two headers, so one of these devices has a wrong name. */
 		{ "liar", { "naa.6001405b\n", "naa.6001405b\n" }, { 1, 2 }, false },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		char name[2][16];
 		char dev[2][24];
@@ -305,107 +294,103 @@ static void only_paths_to_one_device_may_have_one_label(void **state)
 		for (size_t k = 0; k < 2; k++) {
 			(void)snprintf(name[k], sizeof(name[k]), "sd%c%zu", (int)('a' + i), k);
 			(void)snprintf(dev[k], sizeof(dev[k]), "dev/%s", name[k]);
-			put_disk(name[k], table[i].label, table[i].uuid[k], table[i].wwid[k], NULL);
+			put_disk(name[k], table[i].label, table[i].uuid[k], table[i].wwid[k],
+				 nullptr);
 		}
 		expect_label(table[i].label, table[i].one ? RC_OK : RC_BUSY, dev[0],
-			     table[i].one ? NULL : dev[1]);
+			     table[i].one ? nullptr : dev[1]);
 	}
 	/* A third one is compared, too. */
-	put_disk("sdz", "legs", 1, "naa.6001405d\n", NULL);
+	put_disk("sdz", "legs", 1, "naa.6001405d\n", nullptr);
 	expect_label("legs", RC_BUSY, "dev/sda0", "dev/sdz");
 }
 
 /* The same of partitions, which have the name of their disk. */
-static void partitions_are_identified_by_their_disks(void **state)
+static void partitions_are_identified_by_their_disks(void **)
 {
-	(void)state;
-	put_disk("pa", "whole", 1, "naa.6001405f\n", NULL);
-	put_disk("pb", "whole", 2, "naa.6001405f\n", NULL);
-	put_disk("pa/pa1", "part", 3, NULL, NULL);
-	put_disk("pb/pb1", "part", 3, NULL, NULL);
-	expect_label("part", RC_OK, "dev/pa1", NULL);
-	put_disk("pc", "whole", 1, "naa.60014060\n", NULL);
-	put_disk("pc/pc1", "part", 3, NULL, NULL);
+	put_disk("pa", "whole", 1, "naa.6001405f\n", nullptr);
+	put_disk("pb", "whole", 2, "naa.6001405f\n", nullptr);
+	put_disk("pa/pa1", "part", 3, nullptr, nullptr);
+	put_disk("pb/pb1", "part", 3, nullptr, nullptr);
+	expect_label("part", RC_OK, "dev/pa1", nullptr);
+	put_disk("pc", "whole", 1, "naa.60014060\n", nullptr);
+	put_disk("pc/pc1", "part", 3, nullptr, nullptr);
 	expect_label("part", RC_BUSY, "dev/pa1", "dev/pc1");
 	/* No more than the partition of one number is the same. */
-	put_disk("pa/pa2", "two", 4, NULL, NULL);
-	put_disk("pb/pb2", "two", 4, NULL, NULL);
+	put_disk("pa/pa2", "two", 4, nullptr, nullptr);
+	put_disk("pb/pb2", "two", 4, nullptr, nullptr);
 	text("sys/devices/pa/pa2/partition", "2\n");
 	expect_label("two", RC_BUSY, "dev/pa2", "dev/pb2");
 }
 
 /* Legs of a multipath device, or members of an array, whatever is on them. */
-static void what_another_device_holds_is_no_disk_of_its_own(void **state)
+static void what_another_device_holds_is_no_disk_of_its_own(void **)
 {
-	(void)state;
 	put_disk("sdy0", "held", 1, "naa.6001405e\n", "dm-9");
-	put_disk("sdy1", "held", 2, NULL, "dm-9");
-	expect_label("held", RC_NOTFOUND, "", NULL);
-	put_disk("dm-9", "held", 1, NULL, NULL);
-	expect_label("held", RC_OK, "dev/dm-9", NULL);
+	put_disk("sdy1", "held", 2, nullptr, "dm-9");
+	expect_label("held", RC_NOTFOUND, "", nullptr);
+	put_disk("dm-9", "held", 1, nullptr, nullptr);
+	expect_label("held", RC_OK, "dev/dm-9", nullptr);
 	/* The partitions of the single paths still exist in addition to those of the whole. */
-	put_disk("sdy0/sdy01", "inside", 1, NULL, NULL);
-	put_disk("sdy1/sdy11", "inside", 1, NULL, NULL);
-	put_disk("dm-10", "inside", 1, NULL, NULL);
-	expect_label("inside", RC_OK, "dev/dm-10", NULL);
+	put_disk("sdy0/sdy01", "inside", 1, nullptr, nullptr);
+	put_disk("sdy1/sdy11", "inside", 1, nullptr, nullptr);
+	put_disk("dm-10", "inside", 1, nullptr, nullptr);
+	expect_label("inside", RC_OK, "dev/dm-10", nullptr);
 }
 
 /* A guest of this machine writes what it likes to its volume. */
-static void the_disk_that_was_used_before_is_known_from_others_of_its_label(void **state)
+static void the_disk_that_was_used_before_is_known_from_others_of_its_label(void **)
 {
 	struct disk_header h;
 
-	(void)state;
 	fixture_header(&h);
 	known.used = true;
 	memcpy(known.uuid, h.facts.uuid, UUID_SIZE);
 	known.uuid[0] = 1;
-	put_disk("vga", "arbiter", 2, NULL, NULL);
+	put_disk("vga", "arbiter", 2, nullptr, nullptr);
 	/* The real one is not there. */
-	expect_label("arbiter", RC_BADUUID, "dev/vga", NULL);
-	put_disk("vgb", "arbiter", 3, NULL, NULL);
+	expect_label("arbiter", RC_BADUUID, "dev/vga", nullptr);
+	put_disk("vgb", "arbiter", 3, nullptr, nullptr);
 	expect_label("arbiter", RC_BADUUID, "dev/vga", "dev/vgb");
-	put_disk("vgc", "arbiter", 1, NULL, NULL);
-	expect_label("arbiter", RC_OK, "dev/vgc", NULL);
+	put_disk("vgc", "arbiter", 1, nullptr, nullptr);
+	expect_label("arbiter", RC_OK, "dev/vgc", nullptr);
 	/* A copy of it is no better than it. */
-	put_disk("vgd", "arbiter", 1, NULL, NULL);
+	put_disk("vgd", "arbiter", 1, nullptr, nullptr);
 	expect_label("arbiter", RC_BUSY, "dev/vgc", "dev/vgd");
 	known.used = false;
 	expect_label("arbiter", RC_BUSY, "dev/vga", "dev/vgb");
 }
 
 /* The administrator has made it on one node, and the others follow. */
-static void a_disk_that_another_node_uses_replaces_the_one_before(void **state)
+static void a_disk_that_another_node_uses_replaces_the_one_before(void **)
 {
 	struct disk_header h;
 
-	(void)state;
 	fixture_header(&h);
-	put_disk("vha", "follow", 5, NULL, NULL);
-	put_disk("vhb", "follow", 6, NULL, NULL);
+	put_disk("vha", "follow", 5, nullptr, nullptr);
+	put_disk("vhb", "follow", 6, nullptr, nullptr);
 	known.used = true;
 	memcpy(known.uuid, h.facts.uuid, UUID_SIZE);
 	known.uuid[0] = 4;
 	expect_label("follow", RC_BADUUID, "dev/vha", "dev/vhb");
 	h.facts.uuid[0] = 6;
 	known.named = blkdev_short_uuid(h.facts.uuid);
-	expect_label("follow", RC_OK, "dev/vhb", NULL);
+	expect_label("follow", RC_OK, "dev/vhb", nullptr);
 	/* At the first use as well. */
 	known.used = false;
-	expect_label("follow", RC_OK, "dev/vhb", NULL);
+	expect_label("follow", RC_OK, "dev/vhb", nullptr);
 	/* As long as the one before is there it stays in use. */
 	known.used = true;
 	known.uuid[0] = 5;
-	expect_label("follow", RC_OK, "dev/vha", NULL);
+	expect_label("follow", RC_OK, "dev/vha", nullptr);
 	memset(&known, 0, sizeof(known));
 }
 
-static void the_disk_of_a_label_is_noted_for_one_cluster(void **state)
+static void the_disk_of_a_label_is_noted_for_one_cluster(void **)
 {
 	char longest[NAME_SIZE];
 	uint8_t uuid[UUID_SIZE];
 
-	(void)state;
 	for (size_t i = 0; i < UUID_SIZE; i++)
 		uuid[i] = (uint8_t)(i * 17);
 	assert_false(blkdev_recall(fixture_folder, "san1", "demo").used);
@@ -438,14 +423,13 @@ static void the_disk_of_a_label_is_noted_for_one_cluster(void **state)
 }
 
 /* While this process has a lease on a file, another one hangs in open(). */
-static void a_device_that_hangs_is_named_and_holds_up_no_search(void **state)
+static void a_device_that_hangs_is_named_and_holds_up_no_search(void **)
 {
 	int fd;
 
-	(void)state;
 	known = unknown;
-	put_disk("ha", "foreign", 1, NULL, NULL);
-	put_disk("hb", "ours", 2, NULL, NULL);
+	put_disk("ha", "foreign", 1, nullptr, nullptr);
+	put_disk("hb", "ours", 2, nullptr, nullptr);
 	in_root("dev/ha", path);
 	(void)signal(SIGIO, SIG_IGN);
 	fd = open(path, O_RDWR | O_CLOEXEC);
@@ -456,15 +440,14 @@ static void a_device_that_hangs_is_named_and_holds_up_no_search(void **state)
 }
 
 /* A copy shows whether other devices were read, because it makes the label ambiguous. */
-static void the_device_that_was_used_last_is_tried_first(void **state)
+static void the_device_that_was_used_last_is_tried_first(void **)
 {
 	struct disk_header h;
 	int fd;
 
-	(void)state;
-	put_disk("la", "last", 7, "naa.1\n", NULL);
-	put_disk("lb", "last", 7, "naa.2\n", NULL);
-	put_disk("lc", "moved", 8, "naa.3\n", NULL);
+	put_disk("la", "last", 7, "naa.1\n", nullptr);
+	put_disk("lb", "last", 7, "naa.2\n", nullptr);
+	put_disk("lc", "moved", 8, "naa.3\n", nullptr);
 	make_directory("dev/disk/by-id");
 	link_to("dev/disk/by-id/wwn-2", "dev/lb");
 	link_to("dev/disk/by-id/wwn-3", "dev/lc");
@@ -478,7 +461,7 @@ static void the_device_that_was_used_last_is_tried_first(void **state)
 	in_root("dev/disk/by-id/wwn-3", known.device);
 	expect_label("last", RC_BUSY, "dev/la", "dev/lb");
 	in_root("dev/disk/by-id/wwn-2", known.device);
-	expect_label("last", RC_OK, "dev/lb", NULL);
+	expect_label("last", RC_OK, "dev/lb", nullptr);
 	/* The copy must not stand in while the disk itself pauses. */
 	(void)signal(SIGIO, SIG_IGN);
 	fd = open(known.device, O_RDWR | O_CLOEXEC);
@@ -503,11 +486,10 @@ static void put_map(const char *name, const char *uuid, const char *below)
 	link_to(link, what);
 }
 
-static void a_path_leads_to_its_multipath_device(void **state)
+static void a_path_leads_to_its_multipath_device(void **)
 {
-	(void)state;
-	put_disk("ma", "path", 1, NULL, NULL);
-	put_disk("ma/ma1", "path1", 2, NULL, NULL);
+	put_disk("ma", "path", 1, nullptr, nullptr);
+	put_disk("ma/ma1", "path1", 2, nullptr, nullptr);
 	make_directory("sys/dev/block");
 	link_to("sys/dev/block/8:0", "sys/devices/ma");
 	link_to("sys/dev/block/8:1", "sys/devices/ma/ma1");

@@ -90,7 +90,7 @@ static void physical_volume(uint8_t *start, const char *meta, size_t from)
 
 static uint8_t volume[VOLUME_SIZE];
 
-static void a_lock_manager_is_read_from_the_metadata(void **state)
+static void a_lock_manager_is_read_from_the_metadata(void **)
 {
 	static const struct {
 		const char *meta;
@@ -107,21 +107,19 @@ static void a_lock_manager_is_read_from_the_metadata(void **state)
 		{ META("lock_type = \"none\"\n"), AREA_SIZE - 70, false },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		physical_volume(volume, cases[i].meta, cases[i].from);
 		assert_int_equal(blkstack_lvm_is_shared(volume, sizeof(volume)), cases[i].shared);
 	}
 }
 
-static void corrupt_metadata_is_read_within_its_bounds(void **state)
+static void corrupt_metadata_is_read_within_its_bounds(void **)
 {
 	static const uint64_t wrong[] = { 0,	       1,	   511,	       AREA_SIZE,
 					  VOLUME_SIZE, UINT32_MAX, UINT64_MAX, UINT64_MAX - 511 };
 	static const size_t fields[] = { 512 + 20,  512 + 32 + 40, 512 + 32 + 72,
 					 AREA + 32, AREA + 40,	   AREA + 48 };
 
-	(void)state;
 	for (size_t f = 0; f < ARRAY_SIZE(fields); f++) {
 		for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 			physical_volume(volume, META("lock_type = \"dlm\"\n"), 512);
@@ -143,9 +141,8 @@ static void expect(unsigned int number, enum blkstack_kind kind, const char *nam
 	assert_string_equal(s.name, name);
 }
 
-static void what_a_device_is_made_of_is_found(void **state)
+static void what_a_device_is_made_of_is_found(void **)
 {
-	(void)state;
 	make_directory("sys/class/block");
 	make_directory("sys/dev/block");
 	/* A disk and its partition. */
@@ -200,9 +197,8 @@ static void put_volume(const char *name, const char *meta)
 	assert_true(fixture_put(path, volume, VOLUME_SIZE, 0));
 }
 
-static void plain_lvm_is_told_from_shared_lvm(void **state)
+static void plain_lvm_is_told_from_shared_lvm(void **)
 {
-	(void)state;
 	put_volume("sdd1", META(""));
 	put_volume("dm-5", META("lock_type = \"dlm\"\n"));
 	device("sdd", 40);
@@ -231,9 +227,8 @@ static void plain_lvm_is_told_from_shared_lvm(void **state)
 	expect(55, BLKSTACK_PLAIN, "");
 }
 
-static void a_loop_in_sysfs_ends(void **state)
+static void a_loop_in_sysfs_ends(void **)
 {
-	(void)state;
 	device("sde", 80);
 	device("sdf", 81);
 	inside("sde", "slaves/sdf");
@@ -241,9 +236,8 @@ static void a_loop_in_sysfs_ends(void **state)
 	expect(80, BLKSTACK_PLAIN, "");
 }
 
-static void what_is_refused_has_a_reason(void **state)
+static void what_is_refused_has_a_reason(void **)
 {
-	(void)state;
 	for (int k = BLKSTACK_PLAIN; k < BLKSTACK_COUNT; k++) {
 		assert_true(strlen(blkstack_text((enum blkstack_kind)k)) > 5);
 		assert_int_equal(blkstack_refused((enum blkstack_kind)k),

@@ -26,7 +26,7 @@ enum { NEVER = 100000, UNTOUCHED = -1 };
 
 /* This is node 2 of three, or of a pair. Times are in seconds since the start of the wait. */
 static const struct boot {
-	const char *cib; /* NULL: it has a promotable clone */
+	const char *cib; /* nullptr: it has a promotable clone */
 	bool pacemaker_runs, no_qarbd, any, qnetd, pair;
 	bool crashed; /* an earlier process has left its reason */
 	uint32_t quorum_s, primary, primary_back_s, ended_s, silent_s, group_ends_s;
@@ -79,10 +79,9 @@ bool __wrap_notify_ready(void)
 	return true;
 }
 
-xmlNode *__wrap_cibxml_read(const char *path)
+xmlNode *__wrap_cibxml_read(const char *)
 {
-	(void)path;
-	return cibxml_parse(boot->cib != NULL ? boot->cib : CIB("", CLONE("true")));
+	return cibxml_parse(boot->cib != nullptr ? boot->cib : CIB("", CLONE("true")));
 }
 
 const struct ipc_status *__wrap_local_ask_qarbd(void)
@@ -95,21 +94,20 @@ const struct ipc_status *__wrap_local_ask_qarbd(void)
 	s.arb.policy.cold_start = boot->any || boot->qnetd ? COLD_START_ANY : COLD_START_LAST;
 	s.arb.quorate = boot->quorum_s == 0 || has_passed(boot->quorum_s);
 	s.arb.last_primary = boot->primary;
-	s.arb.view.members = (struct members){ 0 };
+	s.arb.view.members = (struct members){};
 	(void)members_add(&s.arb.view.members, 2);
 	if (has_passed(boot->primary_back_s))
 		(void)members_add(&s.arb.view.members, 1);
-	return has_passed(boot->silent_s) ? NULL : &s;
+	return has_passed(boot->silent_s) ? nullptr : &s;
 }
 
-bool __wrap_local_run(const char *const argv[], bool report)
+bool __wrap_local_run(const char *const argv[], bool)
 {
 	const char *answer = "";
 
-	(void)report;
 	if (strcmp(argv[0], "corosync-cpgtool") == 0) {
 		answer = "Group Name\nqarb";
-		if (boot->group != NULL && !has_passed(boot->group_ends_s))
+		if (boot->group != nullptr && !has_passed(boot->group_ends_s))
 			answer = boot->group;
 	} else if (strcmp(argv[1], "show") != 0) {
 		assert_string_equal(argv[4], "pacemaker");
@@ -121,7 +119,7 @@ bool __wrap_local_run(const char *const argv[], bool report)
 		answer = strcmp(argv[4], "ActiveState") == 0 ? corosync_state : corosync_start_us;
 	} else if (strcmp(argv[4], "ActiveState") == 0) {
 		answer = boot->pacemaker_runs ? "active" : "inactive";
-	} else if (strstr(argv[4], "Exit") != NULL) {
+	} else if (strstr(argv[4], "Exit") != nullptr) {
 		answer = pacemaker_end_us;
 	} else {
 		answer = "5000"; /* the start of Pacemaker */
@@ -132,54 +130,47 @@ bool __wrap_local_run(const char *const argv[], bool report)
 
 bool __wrap_node_mark(const char *path, bool present)
 {
-	if (strstr(path, "services-left") != NULL)
+	if (strstr(path, "services-left") != nullptr)
 		has_left_services = present;
 	else
-		*(strstr(path, "reason") != NULL ? &has_reason : &has_record) = present;
+		*(strstr(path, "reason") != nullptr ? &has_reason : &has_record) = present;
 	return true;
 }
 
-bool __wrap_local_write(const char *path, const char *text, unsigned int mode)
+bool __wrap_local_write(const char *path, const char *text, unsigned int)
 {
-	(void)mode;
-	if (strstr(path, "reason") == NULL)
+	if (strstr(path, "reason") == nullptr)
 		(void)snprintf(record, sizeof(record), "%s", text);
 	return __wrap_node_mark(path, true);
 }
 
-char *__wrap_node_load(const char *path)
+char *__wrap_node_load(const char *)
 {
-	(void)path;
-	return boot->recorded != NULL ? strdup(boot->recorded) : NULL;
+	return boot->recorded != nullptr ? strdup(boot->recorded) : nullptr;
 }
 
-int __wrap_access(const char *path, int mode)
+int __wrap_access(const char *path, int)
 {
-	(void)mode;
-	if (strstr(path, "services-left") != NULL)
+	if (strstr(path, "services-left") != nullptr)
 		return has_left_services ? 0 : -1;
 	return has_reason && !has_passed(boot->ended_s) ? 0 : -1;
 }
 
-cs_error_t __wrap_cpg_initialize(cpg_handle_t *handle, cpg_callbacks_t *callbacks)
+cs_error_t __wrap_cpg_initialize(cpg_handle_t *handle, cpg_callbacks_t *)
 {
-	(void)callbacks;
 	*handle = 1;
 	return CS_OK;
 }
 
-cs_error_t __wrap_cpg_join(cpg_handle_t handle, const struct cpg_name *group)
+cs_error_t __wrap_cpg_join(cpg_handle_t, const struct cpg_name *group)
 {
-	(void)handle;
 	(void)snprintf(joined, sizeof(joined), "%.*s", (int)group->length, group->value);
 	return CS_OK;
 }
 
-cs_error_t __wrap_cpg_membership_get(cpg_handle_t handle, struct cpg_name *group,
-				     struct cpg_address *list, int *count)
+cs_error_t __wrap_cpg_membership_get(cpg_handle_t, struct cpg_name *, struct cpg_address *list,
+				     int *count)
 {
-	(void)handle;
-	(void)group;
 	list[0].nodeid = 2;
 	list[1].nodeid = 1;
 	*count = boot->ready_s == 0 || has_passed(boot->ready_s) ? 2 : 1;
@@ -193,7 +184,7 @@ static void play(const struct boot *cases, size_t count)
 		ready_ms = UINT64_MAX;
 		started_s = UNTOUCHED;
 		has_reason = boot->crashed;
-		has_record = boot->recorded != NULL;
+		has_record = boot->recorded != nullptr;
 		record[0] = joined[0] = '\0';
 		assert_true(boot_wait_run());
 		assert_int_equal(started_s, boot->start_s);
@@ -202,7 +193,7 @@ static void play(const struct boot *cases, size_t count)
 	}
 }
 
-static void other_clusters_and_nodes_that_may_serve_do_not_wait(void **state)
+static void other_clusters_and_nodes_that_may_serve_do_not_wait(void **)
 {
 	static const struct boot cases[] = {
 		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .cib = "no XML" },
@@ -215,22 +206,20 @@ static void other_clusters_and_nodes_that_may_serve_do_not_wait(void **state)
 		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .pacemaker_runs = true },
 	};
 
-	(void)state;
 	play(cases, ARRAY_SIZE(cases));
 }
 
-static void there_is_no_wait_once_a_pacemaker_may_have_left_services(void **state)
+static void there_is_no_wait_once_a_pacemaker_may_have_left_services(void **)
 {
 	static const struct {
 		const char *exit_status, *corosync_state, *corosync_start_us;
 		int start_s;
 	} ends[] = {
-		{ "KILL", "active", "900", UNTOUCHED }, { NULL, "active", "900", UNTOUCHED },
+		{ "KILL", "active", "900", UNTOUCHED }, { nullptr, "active", "900", UNTOUCHED },
 		{ "0", "failed", "900", UNTOUCHED },	{ "0", "inactive", "900", UNTOUCHED },
 		{ "0", "active", "7000", UNTOUCHED },	{ "0", "active", "900", 57 },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(ends); i++) {
 		const struct boot next = { .quorum_s = 57, .start_s = ends[i].start_s };
 
@@ -247,11 +236,10 @@ static void there_is_no_wait_once_a_pacemaker_may_have_left_services(void **stat
 	}
 }
 
-static void the_orderly_end_of_a_long_run_brings_the_wait_back(void **state)
+static void the_orderly_end_of_a_long_run_brings_the_wait_back(void **)
 {
 	static const struct boot next = { .quorum_s = 57, .start_s = 57 };
 
-	(void)state;
 	boot = &next;
 	corosync_state = "active";
 	corosync_start_us = "900";
@@ -262,7 +250,7 @@ static void the_orderly_end_of_a_long_run_brings_the_wait_back(void **state)
 	play(&next, 1);
 }
 
-static void only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum(void **state)
+static void only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum(void **)
 {
 	static const struct boot cases[] = {
 		{ .start_s = 0 },
@@ -277,11 +265,10 @@ static void only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum(v
 		{ .quorum_s = 57, .crashed = true, .no_qarbd = true, .start_s = 57 },
 	};
 
-	(void)state;
 	play(cases, ARRAY_SIZE(cases));
 }
 
-static void the_former_primary_is_awaited_for_five_minutes(void **state)
+static void the_former_primary_is_awaited_for_five_minutes(void **)
 {
 	static const struct boot cases[] = {
 		{ .primary = 1, .quorum_s = 35, .start_s = 300 },
@@ -294,11 +281,10 @@ static void the_former_primary_is_awaited_for_five_minutes(void **state)
 		{ .pair = true, .primary = 1, .primary_back_s = 60, .start_s = 60 },
 	};
 
-	(void)state;
 	play(cases, ARRAY_SIZE(cases));
 }
 
-static void a_member_is_awaited_until_it_could_start_pacemaker(void **state)
+static void a_member_is_awaited_until_it_could_start_pacemaker(void **)
 {
 	static const struct boot cases[] = {
 		{ .pair = true, .primary = 1, .primary_back_s = 1, .ready_s = 45, .start_s = 45 },
@@ -317,11 +303,10 @@ static void a_member_is_awaited_until_it_could_start_pacemaker(void **state)
 		{ .any = true, .primary_back_s = 1, .quorum_s = 1, .ready_s = NEVER, .start_s = 1 },
 	};
 
-	(void)state;
 	play(cases, ARRAY_SIZE(cases));
 }
 
-static void a_later_standby_learns_the_primary_from_one_that_waits(void **state)
+static void a_later_standby_learns_the_primary_from_one_that_waits(void **)
 {
 	static const struct boot cases[] = {
 		{ .group = WAITS_FOR("2"), .start_s = 0 },
@@ -331,25 +316,23 @@ static void a_later_standby_learns_the_primary_from_one_that_waits(void **state)
 		{ .group = WAITS_FOR("1"), .group_ends_s = 40, .start_s = 300 },
 	};
 
-	(void)state;
 	play(cases, ARRAY_SIZE(cases));
 	assert_string_equal(record, "1\n");
 	assert_string_equal(joined, "qarb-wait-1");
 }
 
-static void the_arbiter_knows_better_than_the_record_of_an_earlier_wait(void **state)
+static void the_arbiter_knows_better_than_the_record_of_an_earlier_wait(void **)
 {
 	static const struct boot cases[] = {
 		{ .recorded = "1\n", .primary = 3, .primary_back_s = 60, .start_s = 300 },
 	};
 
-	(void)state;
 	play(cases, ARRAY_SIZE(cases));
 	assert_string_equal(record, "3\n");
 	assert_string_equal(joined, "qarb-wait-3");
 }
 
-static void with_a_qnetd_only_the_record_of_qarbd_names_the_awaited_node(void **state)
+static void with_a_qnetd_only_the_record_of_qarbd_names_the_awaited_node(void **)
 {
 	static const struct boot cases[] = {
 		{ .qnetd = true, .recorded = "1\n", .quorum_s = 12, .start_s = 300 },
@@ -358,7 +341,6 @@ static void with_a_qnetd_only_the_record_of_qarbd_names_the_awaited_node(void **
 		{ .qnetd = true, .start_s = 0 },
 	};
 
-	(void)state;
 	play(cases, ARRAY_SIZE(cases));
 }
 
@@ -377,5 +359,5 @@ int main(void)
 		cmocka_unit_test(with_a_qnetd_only_the_record_of_qarbd_names_the_awaited_node),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -14,11 +14,10 @@
 
 #include "fixture_bridge.h"
 
-static void an_order_is_asked_once_and_reported_done(void **state)
+static void an_order_is_asked_once_and_reported_done(void **)
 {
 	struct bridge_action a;
 
-	(void)state;
 	order(2, LIFE);
 	answer.orders.order[0].action = FENCE_OFF;
 	send_answer();
@@ -50,19 +49,17 @@ static void an_order_is_asked_once_and_reported_done(void **state)
 	(void)asks("beta");
 }
 
-static void the_own_node_is_never_asked_for(void **state)
+static void the_own_node_is_never_asked_for(void **)
 {
-	(void)state;
 	order(1, LIFE);
 	send_answer();
 	assert_nothing();
 }
 
-static void two_orders_for_two_nodes_run_side_by_side(void **state)
+static void two_orders_for_two_nodes_run_side_by_side(void **)
 {
 	struct bridge_action a, b;
 
-	(void)state;
 	order(2, LIFE);
 	order(3, LIFE);
 	send_answer();
@@ -78,12 +75,11 @@ static void two_orders_for_two_nodes_run_side_by_side(void **state)
 	assert_nothing();
 }
 
-static void what_fails_three_times_is_repeated_with_growing_pauses(void **state)
+static void what_fails_three_times_is_repeated_with_growing_pauses(void **)
 {
 	static const uint64_t pauses_ms[] = { 1000, 2000, 4000 };
 	struct bridge_action a;
 
-	(void)state;
 	order(2, LIFE);
 	send_answer();
 	for (size_t i = 0; i < 3; i++) {
@@ -102,11 +98,10 @@ static void what_fails_three_times_is_repeated_with_growing_pauses(void **state)
 	assert_int_equal(report().attempts, 4);
 }
 
-static void it_is_given_up_at_the_deadline_with_the_last_reason(void **state)
+static void it_is_given_up_at_the_deadline_with_the_last_reason(void **)
 {
 	uint32_t asked = 0;
 
-	(void)state;
 	order(2, LIFE);
 	send_answer();
 	while (report().progress != EVICT_GAVE_UP) {
@@ -132,9 +127,8 @@ static void it_is_given_up_at_the_deadline_with_the_last_reason(void **state)
 	(void)asks("beta");
 }
 
-static void without_a_fresh_answer_nothing_is_asked(void **state)
+static void without_a_fresh_answer_nothing_is_asked(void **)
 {
-	(void)state;
 	order(2, LIFE);
 	send_answer();
 	now_ms += BRIDGE_STALE_MS + 1;
@@ -143,9 +137,8 @@ static void without_a_fresh_answer_nothing_is_asked(void **state)
 	(void)asks("beta");
 }
 
-static void a_lost_daemon_takes_its_orders_with_it(void **state)
+static void a_lost_daemon_takes_its_orders_with_it(void **)
 {
-	(void)state;
 	order(2, LIFE);
 	send_answer();
 	bridge_lose_qarbd(&bridge);
@@ -157,9 +150,8 @@ static void a_lost_daemon_takes_its_orders_with_it(void **state)
 	(void)asks("beta");
 }
 
-static void without_the_vote_nothing_is_asked(void **state)
+static void without_the_vote_nothing_is_asked(void **)
 {
-	(void)state;
 	order(2, LIFE);
 	answer.voting = false;
 	for (int i = 0; i < 20; i++) {
@@ -171,11 +163,10 @@ static void without_the_vote_nothing_is_asked(void **state)
 	(void)asks("beta");
 }
 
-static void a_withdrawn_order_is_not_asked_again(void **state)
+static void a_withdrawn_order_is_not_asked_again(void **)
 {
 	struct bridge_action a;
 
-	(void)state;
 	order(2, LIFE);
 	send_answer();
 	a = asks("beta");
@@ -189,9 +180,8 @@ static void a_withdrawn_order_is_not_asked_again(void **state)
 	assert_nothing();
 }
 
-static void no_answer_of_the_fencer_is_not_waited_for_without_end(void **state)
+static void no_answer_of_the_fencer_is_not_waited_for_without_end(void **)
 {
-	(void)state;
 	facts.stonith_timeout_ms = 20000;
 	bridge.cib = facts;
 	order(2, LIFE);
@@ -212,7 +202,7 @@ static uint64_t ask_two_devices(void)
 {
 	struct bridge_action a;
 
-	(void)setup(NULL);
+	(void)setup(nullptr);
 	assert_nothing();
 	order(2, LIFE);
 	send_answer();
@@ -223,11 +213,10 @@ static uint64_t ask_two_devices(void)
 	return a.token;
 }
 
-static void the_request_waits_until_one_device_works_or_none_does(void **state)
+static void the_request_waits_until_one_device_works_or_none_does(void **)
 {
 	uint64_t token = ask_two_devices();
 
-	(void)state;
 	bridge_probed(&bridge, now_ms, token, true);
 	(void)asks("beta");
 
@@ -260,5 +249,5 @@ int main(void)
 				       setup),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

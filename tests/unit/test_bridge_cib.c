@@ -13,9 +13,8 @@
 
 #include "fixture_bridge.h"
 
-static void facts_hold_an_order_back(void **state)
+static void facts_hold_an_order_back(void **)
 {
-	(void)state;
 	order(2, LIFE);
 	facts.node[1].shutting_down = true;
 	bridge.cib = facts;
@@ -33,7 +32,7 @@ static void facts_hold_an_order_back(void **state)
 	pass(1000);
 	assert_nothing();
 	assert_non_null(strstr(report().text, "stonith-enabled=false"));
-	facts.disabled = NULL;
+	facts.disabled = nullptr;
 	facts.known = false;
 	bridge.cib = facts;
 	pass(1000);
@@ -49,9 +48,8 @@ static void facts_hold_an_order_back(void **state)
 	(void)asks("beta");
 }
 
-static void a_name_that_pacemaker_lacks_ends_the_order(void **state)
+static void a_name_that_pacemaker_lacks_ends_the_order(void **)
 {
-	(void)state;
 	order(2, LIFE);
 	(void)snprintf(facts.node[1].name, NAME_SIZE, "beta.example.org");
 	bridge.cib = facts;
@@ -64,9 +62,8 @@ static void a_name_that_pacemaker_lacks_ends_the_order(void **state)
 	assert_non_null(strstr(report().text, "Pacemaker has no node with the name"));
 }
 
-static void names_are_compared_with_their_ids(void **state)
+static void names_are_compared_with_their_ids(void **)
 {
-	(void)state;
 	order(2, LIFE);
 	bridge.cib.node[1].node_id = 9;
 	send_answer();
@@ -78,11 +75,10 @@ static void names_are_compared_with_their_ids(void **state)
 	assert_non_null(strstr(report().text, "no name"));
 }
 
-static void the_daemon_hears_the_facts_by_number(void **state)
+static void the_daemon_hears_the_facts_by_number(void **)
 {
 	static struct evict_sync s;
 
-	(void)state;
 	facts.maintenance = true;
 	facts.node[2].maintenance = true;
 	facts.node[1].controller_left = true;
@@ -103,13 +99,13 @@ static enum fence_action action_for(const char *properties, bool follow, enum fe
 	char text[512];
 	xmlDoc *cib;
 
-	(void)setup(NULL);
+	(void)setup(nullptr);
 	(void)snprintf(text, sizeof(text),
 		       "<cib crm_feature_set='3.20.5'><configuration><crm_config>"
 		       "<cluster_property_set>%s"
 		       "</cluster_property_set></crm_config></configuration></cib>",
 		       properties);
-	cib = xmlReadMemory(text, (int)strlen(text), NULL, NULL, CIBXML_PARSE);
+	cib = xmlReadMemory(text, (int)strlen(text), nullptr, nullptr, CIBXML_PARSE);
 	cluster_state_read(xmlDocGetRootElement(cib), &read);
 	xmlFreeDoc(cib);
 	bridge.cib.fences_off = read.fences_off;
@@ -122,9 +118,8 @@ static enum fence_action action_for(const char *properties, bool follow, enum fe
 
 #define ACTION(name, value) "<nvpair name='" name "-action' value='" value "'/>"
 
-static void the_action_is_pacemakers_unless_the_key_is_set(void **state)
+static void the_action_is_pacemakers_unless_the_key_is_set(void **)
 {
-	(void)state;
 	assert_int_equal(action_for("", true, FENCE_REBOOT), FENCE_REBOOT);
 	assert_int_equal(action_for(ACTION("stonith", "reboot"), true, FENCE_REBOOT), FENCE_REBOOT);
 	assert_int_equal(action_for(ACTION("stonith", "off"), true, FENCE_REBOOT), FENCE_OFF);
@@ -144,5 +139,5 @@ int main(void)
 		cmocka_unit_test_setup(the_daemon_hears_the_facts_by_number, setup),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -14,9 +14,8 @@
 
 #include "fixture_bridge.h"
 
-static void a_fencing_by_another_after_the_order_is_its_end(void **state)
+static void a_fencing_by_another_after_the_order_is_its_end(void **)
 {
-	(void)state;
 	order(2, LIFE);
 	send_answer();
 	now_ms += 300;
@@ -26,9 +25,8 @@ static void a_fencing_by_another_after_the_order_is_its_end(void **state)
 	assert_int_equal(report().attempts, 0);
 }
 
-static void others_fencings_that_do_not_count(void **state)
+static void others_fencings_that_do_not_count(void **)
 {
-	(void)state;
 	order(2, LIFE);
 	send_answer();
 	see("beta", FENCE_ON, FENCING_DONE, now_ms + 1);
@@ -39,12 +37,11 @@ static void others_fencings_that_do_not_count(void **state)
 }
 
 /* The history, asked before the request, shows one that runs: it is waited for. */
-static void a_fencing_under_way_is_waited_for(void **state)
+static void a_fencing_under_way_is_waited_for(void **)
 {
 	struct bridge_action a;
 	bool asked = false;
 
-	(void)state;
 	assert_nothing();
 	order(2, LIFE);
 	send_answer();
@@ -67,12 +64,11 @@ static void a_fencing_under_way_is_waited_for(void **state)
 }
 
 /* Its node died with it: the history of the others shows it forever. */
-static void a_fencing_that_nobody_can_end_is_not_waited_for(void **state)
+static void a_fencing_that_nobody_can_end_is_not_waited_for(void **)
 {
 	struct bridge_action a;
 	int steps = 0;
 
-	(void)state;
 	see("beta", FENCE_REBOOT, FENCING_STARTED, now_ms);
 	pass(60000);
 	order(2, LIFE);
@@ -135,11 +131,10 @@ static bool reported_as(enum fencing_result result)
 }
 
 /* The evictor was fenced, so its fencer will not report the end. */
-static void a_fencing_led_by_a_node_that_was_fenced_since_has_failed(void **state)
+static void a_fencing_led_by_a_node_that_was_fenced_since_has_failed(void **)
 {
 	static const struct past past = { "gamma", START_MS + 5000, 0 };
 
-	(void)state;
 	see_led("beta", "gamma", FENCE_REBOOT, FENCING_STARTED, now_ms);
 	pass(5000);
 	see_led("gamma", "alpha", FENCE_REBOOT, FENCING_DONE, now_ms);
@@ -158,11 +153,10 @@ static void a_fencing_led_by_a_node_that_was_fenced_since_has_failed(void **stat
 }
 
 /* Pacemaker's controller may be on the very node that is to be evicted, and then fences no node. */
-static void a_fencing_led_by_a_node_that_is_gone_has_failed(void **state)
+static void a_fencing_led_by_a_node_that_is_gone_has_failed(void **)
 {
 	static const struct past past = { "gamma", 0, 0 };
 
-	(void)state;
 	see_led("beta", "gamma", FENCE_REBOOT, FENCING_STARTED, now_ms);
 	order(2, LIFE);
 	pass(5000);
@@ -176,11 +170,10 @@ static void a_fencing_led_by_a_node_that_is_gone_has_failed(void **state)
 }
 
 /* It was fenced before: it led this one in its next life. */
-static void a_fencing_led_by_a_node_that_was_fenced_before_is_waited_for(void **state)
+static void a_fencing_led_by_a_node_that_was_fenced_before_is_waited_for(void **)
 {
 	static const struct past past = { "gamma", START_MS + 5000, 0 };
 
-	(void)state;
 	pass(20000);
 	see_led("beta", "gamma", FENCE_REBOOT, FENCING_STARTED, now_ms);
 	pass(60000);
@@ -191,11 +184,10 @@ static void a_fencing_led_by_a_node_that_was_fenced_before_is_waited_for(void **
 }
 
 /* Pacemaker fences the node that it lost by what an agent did for a dead leader. */
-static void what_an_agent_that_was_left_behind_did_is_not_done_again(void **state)
+static void what_an_agent_that_was_left_behind_did_is_not_done_again(void **)
 {
 	static const struct past by_alpha = { "alpha", 0, 0 };
 
-	(void)state;
 	see_led("beta", "gamma", FENCE_REBOOT, FENCING_STARTED, now_ms);
 	order(2, LIFE);
 	send_answer();
@@ -213,11 +205,10 @@ static void what_an_agent_that_was_left_behind_did_is_not_done_again(void **stat
 
 /* The history shows earlier fencings again and again. They end none that runs, and do not make
  * the bridge wait longer for it. */
-static void an_earlier_end_does_not_end_one_that_runs(void **state)
+static void an_earlier_end_does_not_end_one_that_runs(void **)
 {
 	static const struct past past = { "gamma", 0, START_MS - 9000 };
 
-	(void)state;
 	see_led("beta", "gamma", FENCE_REBOOT, FENCING_STARTED, now_ms);
 	pass(60000);
 	order(2, LIFE);
@@ -236,9 +227,8 @@ static bool asked_during_our_own(int steps)
 
 /* Devices and levels may take far longer than stonith-timeout, and the fencer runs two requests of
  * one client one after the other: a second one would end the life that follows. */
-static void what_our_own_fencer_works_on_is_not_asked_for_again(void **state)
+static void what_our_own_fencer_works_on_is_not_asked_for_again(void **)
 {
-	(void)state;
 	facts.stonith_timeout_ms = 10000;
 	bridge.cib = facts;
 	order(2, LIFE);
@@ -253,9 +243,8 @@ static void what_our_own_fencer_works_on_is_not_asked_for_again(void **state)
 }
 
 /* A fencer that went away may have taken the end of it along. */
-static void what_our_own_fencer_worked_on_before_it_went_away_ends(void **state)
+static void what_our_own_fencer_worked_on_before_it_went_away_ends(void **)
 {
-	(void)state;
 	facts.stonith_timeout_ms = 10000;
 	bridge.cib = facts;
 	see_led("beta", "alpha", FENCE_REBOOT, FENCING_STARTED, now_ms);
@@ -271,11 +260,10 @@ static void what_our_own_fencer_worked_on_before_it_went_away_ends(void **state)
 }
 
 /* The fencer is restarted in the middle: its history is asked before anything else. */
-static void a_request_that_outlived_its_fencer_is_found_in_the_history(void **state)
+static void a_request_that_outlived_its_fencer_is_found_in_the_history(void **)
 {
 	struct bridge_action a;
 
-	(void)state;
 	order(2, LIFE);
 	send_answer();
 	a = asks("beta");
@@ -303,9 +291,8 @@ static void a_request_that_outlived_its_fencer_is_found_in_the_history(void **st
 }
 
 /* The bridge was killed in the middle: the order is older than it, and its fencing has ended. */
-static void a_restarted_bridge_asks_no_second_time(void **state)
+static void a_restarted_bridge_asks_no_second_time(void **)
 {
-	(void)state;
 	order(2, LIFE);
 	now_ms += 8000;
 	send_answer();
@@ -314,11 +301,10 @@ static void a_restarted_bridge_asks_no_second_time(void **state)
 	assert_int_equal(report().progress, EVICT_DONE);
 }
 
-static void an_unreadable_history_holds_the_request_back(void **state)
+static void an_unreadable_history_holds_the_request_back(void **)
 {
 	struct bridge_action a;
 
-	(void)state;
 	assert_nothing();
 	order(2, LIFE);
 	send_answer();
@@ -331,11 +317,10 @@ static void an_unreadable_history_holds_the_request_back(void **state)
 	(void)asks("beta");
 }
 
-static void fencings_are_reported_once_and_by_number(void **state)
+static void fencings_are_reported_once_and_by_number(void **)
 {
 	static struct evict_sync s;
 
-	(void)state;
 	see("gamma", FENCE_REBOOT, FENCING_DONE, START_MS - 5000);
 	see("gamma", FENCE_REBOOT, FENCING_DONE, START_MS - 5400); /* the same, rounded */
 	see("remote7", FENCE_REBOOT, FENCING_DONE, START_MS - 4000);
@@ -354,11 +339,10 @@ static void fencings_are_reported_once_and_by_number(void **state)
 	assert_int_equal(s.fencing_count, 0);
 }
 
-static void a_failure_is_reported_until_a_success_or_a_cleanup(void **state)
+static void a_failure_is_reported_until_a_success_or_a_cleanup(void **)
 {
 	static struct evict_sync s;
 
-	(void)state;
 	assert_nothing();
 	see("beta", FENCE_REBOOT, FENCING_FAILED, now_ms - 5);
 	see("beta", FENCE_REBOOT, FENCING_STARTED, now_ms);
@@ -406,5 +390,5 @@ int main(void)
 		cmocka_unit_test_setup(fencings_are_reported_once_and_by_number, setup),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

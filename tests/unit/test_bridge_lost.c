@@ -25,7 +25,8 @@ static bool is_lost(void)
 
 static xmlNode *parse(const char *text)
 {
-	return xmlDocGetRootElement(xmlReadDoc((const xmlChar *)text, NULL, NULL, CIBXML_PARSE));
+	return xmlDocGetRootElement(
+		xmlReadDoc((const xmlChar *)text, nullptr, nullptr, CIBXML_PARSE));
 }
 
 #define CIB(root, policy)                                                                          \
@@ -33,7 +34,7 @@ static xmlNode *parse(const char *text)
 	"<nvpair name='no-quorum-policy' value='" policy "'/></cluster_property_set>"              \
 	"</crm_config><nodes><node id='2' uname='beta'/></nodes></configuration></cib>"
 
-static void a_silent_dc_is_lost_if_it_lacks_the_quorum_that_it_needs(void **state)
+static void a_silent_dc_is_lost_if_it_lacks_the_quorum_that_it_needs(void **)
 {
 	static const struct {
 		const char *cib;
@@ -48,7 +49,6 @@ static void a_silent_dc_is_lost_if_it_lacks_the_quorum_that_it_needs(void **stat
 		{ CIB("dc-uuid='2'", "stop"), true, false },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		xmlNode *cib = parse(cases[i].cib);
 
@@ -60,9 +60,8 @@ static void a_silent_dc_is_lost_if_it_lacks_the_quorum_that_it_needs(void **stat
 	}
 }
 
-static void a_live_target_gets_time_for_its_poison(void **state)
+static void a_live_target_gets_time_for_its_poison(void **)
 {
-	(void)state;
 	order(2, LIFE);
 	answer.orders.order[0].why = EVICT_ADMIN;
 	pass(BRIDGE_POISON_MS - 1);
@@ -71,9 +70,8 @@ static void a_live_target_gets_time_for_its_poison(void **state)
 	(void)asks("beta");
 }
 
-static void an_older_qarbd_hears_of_no_lost_node_that_fencing_would_leave_running(void **state)
+static void an_older_qarbd_hears_of_no_lost_node_that_fencing_would_leave_running(void **)
 {
-	(void)state;
 	bridge.cib.inquorate_dc_id = 2;
 	answer.node[BETA].silent = true;
 	send_answer();
@@ -93,5 +91,5 @@ int main(void)
 			setup),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -71,7 +71,7 @@ static bool a_round_reads_after_its_write(void)
 {
 	start_and_read();
 	assert_int_equal(kill(child, SIGSTOP), 0);
-	assert_int_equal(waitpid(child, NULL, WUNTRACED), child);
+	assert_int_equal(waitpid(child, nullptr, WUNTRACED), child);
 	submit_write(1);
 	submit_read();
 	assert_int_equal(kill(child, SIGCONT), 0);
@@ -103,7 +103,7 @@ static bool init_refuses_a_store_without_conditions(void)
 {
 	memset(mock->object, 0, sizeof(mock->object));
 	mock->ignores_conditions = true;
-	return init() == COMMAND_UNSAFE && strstr(err, "ignores If-Match") != NULL &&
+	return init() == COMMAND_UNSAFE && strstr(err, "ignores If-Match") != nullptr &&
 	       mock_find("header")->name[0] == 0;
 }
 
@@ -144,7 +144,7 @@ static bool a_wrong_clock_does_no_harm(void)
 	if (!SOON(is_open()))
 		return false;
 	mock->clock_ahead_s = -7200;
-	return write_block(1) == RC_OK && call(disk_main, "disk", "dump", target, NULL) == 0;
+	return write_block(1) == RC_OK && call(disk_main, "disk", "dump", target, nullptr) == 0;
 }
 
 static void each_rule_is_needed(void **state)
@@ -178,7 +178,7 @@ static void each_rule_is_needed(void **state)
 		bool without = i % 2 != 0;
 
 		make_disk();
-		assert_true(mutant_select(without ? rules[i / 2].mutant : NULL));
+		assert_true(mutant_select(without ? rules[i / 2].mutant : nullptr));
 		if (rules[i / 2].story() == without)
 			fail_msg("the story of %s %s", rules[i / 2].mutant,
 				 without ? "holds without the rule" : "fails");

@@ -5,18 +5,17 @@
 
 /* ---- the commands ---- */
 
-static void init_makes_all_objects_and_the_header_last(void **state)
+static void init_makes_all_objects_and_the_header_last(void **)
 {
-	(void)state;
 	assert_int_equal(init(), 0);
 	assert_string_equal(mock->last_put.object.name, "header");
 	assert_non_null(strstr(mock->last_put.head, "PUT /votes/demo/header "));
 	assert_non_null(strstr(mock->last_put.head, "if-none-match: *"));
 	assert_string_equal(mock_find("slot-63")->name, "slot-63");
-	assert_int_equal(call(disk_main, "disk", "dump", target, NULL), 0);
+	assert_int_equal(call(disk_main, "disk", "dump", target, nullptr), 0);
 	assert_non_null(strstr(out, "slot 1, node 2: never started"));
 	assert_int_equal(call(disk_main, "disk", "init", "--label", "b", "--config", conf, target,
-			      NULL),
+			      nullptr),
 			 COMMAND_UNSAFE);
 }
 
@@ -26,9 +25,9 @@ static void the_trial_names_the_fault_of_a_store(void **state)
 		size_t fault; /* a bool of the mock, or 0 */
 		const char *header, *step, *why;
 	} cases[] = {
-		{ offsetof(struct mock_store, checks_early), NULL, "late-write", "too early" },
-		{ offsetof(struct mock_store, throttles_writes), NULL, "rounds", "429" },
-		{ offsetof(struct mock_store, loses_writes), NULL, "conditions", "ETag" },
+		{ offsetof(struct mock_store, checks_early), nullptr, "late-write", "too early" },
+		{ offsetof(struct mock_store, throttles_writes), nullptr, "rounds", "429" },
+		{ offsetof(struct mock_store, loses_writes), nullptr, "conditions", "ETag" },
 		{ 0, "x-amz-version-id: 3sL4kq\r\n", "history", "announces versions" },
 		{ 0, "x-amz-version-id: 7e5f\r\n", "history", "If the provider has no such" },
 		{ 0, "x-ms-version-id: 2026-01-01T00:00:00Z\r\n", "history", "announces versions" },
@@ -41,17 +40,17 @@ static void the_trial_names_the_fault_of_a_store(void **state)
 		if (cases[i].fault != 0)
 			*((bool *)mock + cases[i].fault) = true;
 		mock->header = cases[i].header;
-		assert_int_equal(call(disk_main, "disk", "test", "-o", "json", target, NULL),
+		assert_int_equal(call(disk_main, "disk", "test", "-o", "json", target, nullptr),
 				 COMMAND_UNSAFE);
-		if (strstr(out, text_make("\"%s\": \"failed\"", cases[i].step)) == NULL ||
-		    strstr(err, cases[i].why) == NULL)
+		if (strstr(out, text_make("\"%s\": \"failed\"", cases[i].step)) == nullptr ||
+		    strstr(err, cases[i].why) == nullptr)
 			fail_msg("%s%s", out, err);
 		(void)end(state);
 		(void)begin(state);
 	}
 	/* Amazon's directory buckets, and a bucket whose versioning is suspended. */
 	mock->header = "x-amz-expiration: NotImplemented\r\nx-amz-version-id: null\r\n";
-	assert_int_equal(call(disk_main, "disk", "test", target, NULL), 0);
+	assert_int_equal(call(disk_main, "disk", "test", target, nullptr), 0);
 	assert_non_null(strstr(out, "20 rounds of a write and two reads: best "));
 }
 
@@ -74,13 +73,13 @@ static void the_trial_repeats_an_error_that_passes(void **state)
 		mock_fail(0, cases[i].status, cases[i].code);
 		memcpy(mock->failing, cases[i].failing, sizeof(mock->failing));
 		mock->failed_put_lands = cases[i].lands;
-		if (call(disk_main, "disk", "test", target, NULL) != 0)
+		if (call(disk_main, "disk", "test", target, nullptr) != 0)
 			fail_msg("%d: %s", cases[i].status, err);
 		(void)end(state);
 		(void)begin(state);
 	}
 	mock_fail(100, 503, "SlowDown");
-	assert_int_equal(call(disk_main, "disk", "test", target, NULL), COMMAND_FAILED);
+	assert_int_equal(call(disk_main, "disk", "test", target, nullptr), COMMAND_FAILED);
 	assert_non_null(strstr(err, "503 SlowDown"));
 	assert_int_equal(mock->gets, 3);
 	/* The repeated step still finds the fault. */
@@ -88,54 +87,50 @@ static void the_trial_repeats_an_error_that_passes(void **state)
 	mock->puts = mock->gets = 0;
 	mock->failing[0] = 10;
 	mock->ignores_conditions = true;
-	assert_int_equal(call(disk_main, "disk", "test", target, NULL), COMMAND_UNSAFE);
+	assert_int_equal(call(disk_main, "disk", "test", target, nullptr), COMMAND_UNSAFE);
 	assert_non_null(strstr(err, "ignores If-Match"));
 }
 
-static void the_header_records_that_etags_must_be_bare(void **state)
+static void the_header_records_that_etags_must_be_bare(void **)
 {
-	(void)state;
 	mock->wants_bare_etags = true;
 	assert_int_equal(init(), 0);
 	start_and_read();
 	assert_int_equal(write_block(1), RC_OK);
 }
 
-static void repair_makes_a_lost_slot_again(void **state)
+static void repair_makes_a_lost_slot_again(void **)
 {
 	const char *watch;
 
-	(void)state;
 	make_disk();
 	mock_find("slot-1")->name[0] = 0;
-	assert_int_equal(call(disk_main, "disk", "repair", target, NULL), COMMAND_FAILED);
+	assert_int_equal(call(disk_main, "disk", "repair", target, nullptr), COMMAND_FAILED);
 	assert_non_null(strstr(out, "slot 1 of node 2: no copy verifies"));
 	if (call(disk_main, "disk", "repair", "--clear-slot", "2", "--confirm",
-		 "--all-nodes-stopped", target, NULL) != 0)
+		 "--all-nodes-stopped", target, nullptr) != 0)
 		fail_msg("%s", err);
 	/* The owner may rest, although neither a slot nor corosync says so. */
 	watch = strstr(out, "takeover time, ");
 	assert_non_null(watch);
-	assert_true(strtoul(strchr(watch, ',') + 1, NULL, 10) > REST_MS_WITH_BUCKET);
+	assert_true(strtoul(strchr(watch, ',') + 1, nullptr, 10) > REST_MS_WITH_BUCKET);
 	start_and_read();
 }
 
 /* ---- the worker ---- */
 
-static void a_thread_that_could_not_start_is_tried_again(void **state)
+static void a_thread_that_could_not_start_is_tried_again(void **)
 {
-	(void)state;
 	make_disk();
 	world->no_threads = true;
 	start_daemon();
-	assert_true(SOON(strstr(trouble()->failure, "a thread cannot be started") != NULL));
+	assert_true(SOON(strstr(trouble()->failure, "a thread cannot be started") != nullptr));
 	world->no_threads = false;
 	assert_true(SOON(is_open()));
 }
 
-static void a_round_of_a_pair_is_one_put_and_two_gets(void **state)
+static void a_round_of_a_pair_is_one_put_and_two_gets(void **)
 {
-	(void)state;
 	make_disk();
 	config.policy.hold_ms = PATIENCE_MS;
 	start_and_read();
@@ -146,9 +141,8 @@ static void a_round_of_a_pair_is_one_put_and_two_gets(void **state)
 	assert_int_equal(mock->gets, 20);
 }
 
-static void a_slow_store_is_not_asked_twice_for_each_write(void **state)
+static void a_slow_store_is_not_asked_twice_for_each_write(void **)
 {
-	(void)state;
 	make_disk();
 	start_and_read();
 	mock->delay_us = config.policy.hold_ms * 1000;
@@ -158,9 +152,8 @@ static void a_slow_store_is_not_asked_twice_for_each_write(void **state)
 	assert_int_equal(mock->puts + mock->gets, 1);
 }
 
-static void a_new_worker_repeats_the_write_of_a_dead_one(void **state)
+static void a_new_worker_repeats_the_write_of_a_dead_one(void **)
 {
-	(void)state;
 	make_disk();
 	config.policy.hold_ms = PATIENCE_MS;
 	start_and_read();
@@ -176,9 +169,8 @@ static void a_new_worker_repeats_the_write_of_a_dead_one(void **state)
 	assert_int_equal(sequence_stored(), 2);
 }
 
-static void a_bucket_that_was_emptied_or_replaced_is_not_written(void **state)
+static void a_bucket_that_was_emptied_or_replaced_is_not_written(void **)
 {
-	(void)state;
 	make_disk();
 	start_and_read();
 	memset(mock->object, 0, sizeof(mock->object));
@@ -193,9 +185,8 @@ static void a_bucket_that_was_emptied_or_replaced_is_not_written(void **state)
 }
 
 /* A rule of expiry takes the header first, because only the slots are written again. */
-static void a_lost_header_is_reported_and_costs_no_vote(void **state)
+static void a_lost_header_is_reported_and_costs_no_vote(void **)
 {
-	(void)state;
 	make_disk();
 	start_and_read();
 	mock_find("header")->name[0] = 0;
@@ -206,9 +197,8 @@ static void a_lost_header_is_reported_and_costs_no_vote(void **state)
 	assert_int_equal(trouble()->code, FAILURE_HEADER_LOST);
 }
 
-static void a_scratch_object_that_minio_creates_is_no_ignored_condition(void **state)
+static void a_scratch_object_that_minio_creates_is_no_ignored_condition(void **)
 {
-	(void)state;
 	make_disk();
 	mock->creates_in_spite_of_etag = true;
 	mock_find("scratch")->name[0] = 0;
@@ -221,17 +211,17 @@ static void expect_cause(enum arbiter_failure failure)
 
 	start_daemon();
 	(void)SOON(trouble()->code != FAILURE_NONE);
-	if (trouble()->code != failure || strstr(trouble()->failure, "SECRET") != NULL)
+	if (trouble()->code != failure || strstr(trouble()->failure, "SECRET") != nullptr)
 		fail_msg("not %s: %s", arbiter_failure_words[failure], trouble()->failure);
 	kill_worker();
 	while (queue_take(&shm->log_lines[PROC_DISK0].queue, &r, sizeof(r)) != 0)
 		assert_null(strstr(r.text, "SECRET"));
-	assert_int_equal(call(disk_main, "disk", "dump", target, NULL), COMMAND_FAILED);
+	assert_int_equal(call(disk_main, "disk", "dump", target, nullptr), COMMAND_FAILED);
 	assert_int_equal(access_failure(), failure);
 	assert_null(strstr(err, "SECRET"));
 }
 
-static void each_answer_has_its_cause(void **state)
+static void each_answer_has_its_cause(void **)
 {
 	static const struct {
 		const char *code;
@@ -245,16 +235,15 @@ static void each_answer_has_its_cause(void **state)
 		{ "NoSuchBucket", 404, FAILURE_NO_BUCKET },
 		{ "TooManyRequests", 429, FAILURE_THROTTLED },
 		{ "SlowDown", 503, FAILURE_STORE_UNAVAILABLE },
-		{ NULL, 404, FAILURE_NOT_A_STORE },
+		{ nullptr, 404, FAILURE_NOT_A_STORE },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		mock_fail(INT_MAX, cases[i].status, cases[i].code);
 		expect_cause(cases[i].failure);
 	}
 	mock->header = "Location: /elsewhere\r\nx-amz-bucket-region: eu-west-1\r\n";
-	mock_fail(INT_MAX, 307, NULL);
+	mock_fail(INT_MAX, 307, nullptr);
 	expect_cause(FAILURE_WRONG_REGION);
 	assert_non_null(strstr(err, "region=eu-west-1"));
 	assert_string_equal(mock->last.object.name, "header");
@@ -268,9 +257,8 @@ static void each_answer_has_its_cause(void **state)
 	expect_cause(FAILURE_NO_LIBCURL);
 }
 
-static void new_credentials_are_used_and_a_broken_file_is_not(void **state)
+static void new_credentials_are_used_and_a_broken_file_is_not(void **)
 {
-	(void)state;
 	make_disk();
 	start_and_read();
 	mock->key_id = "=SECOND/";
@@ -286,9 +274,8 @@ static void new_credentials_are_used_and_a_broken_file_is_not(void **state)
 	assert_non_null(strstr(trouble()->key_warning, "bucket.credentials: the line aws_secret"));
 }
 
-static void azure_gets_the_sas_and_its_expiry_is_named(void **state)
+static void azure_gets_the_sas_and_its_expiry_is_named(void **)
 {
-	(void)state;
 	make_disk();
 	use_address("azure://acct/votes");
 	save_credentials("sv=2020-12-06&se=2020-01-31T12%3A30%3A00Z&sig=SECRET%3D\n");
@@ -305,52 +292,47 @@ static void azure_gets_the_sas_and_its_expiry_is_named(void **state)
 	assert_non_null(strstr(err, "expired on 2020-01-31 12:30 UTC"));
 }
 
-static void proxy_variables_are_ignored(void **state)
+static void proxy_variables_are_ignored(void **)
 {
-	(void)state;
 	make_disk();
 	/* A request through a proxy would have the whole URL in its first line. */
 	assert_int_equal(setenv("http_proxy", text_make("http://127.0.0.1:%u", mock_port), 1), 0);
-	assert_int_equal(call(disk_main, "disk", "dump", target, NULL), 0);
+	assert_int_equal(call(disk_main, "disk", "dump", target, nullptr), 0);
 	assert_int_equal(unsetenv("http_proxy"), 0);
 	assert_memory_equal(mock->last.head, "GET /votes/", 11);
 }
 
-static void the_content_type_is_signed(void **state)
+static void the_content_type_is_signed(void **)
 {
-	(void)state;
 	make_disk();
 	start_and_read();
 	assert_non_null(strstr(mock->last_put.head, "SignedHeaders=content-type;host;if-match;"));
 }
 
-static void a_store_out_of_reach_names_the_ignored_proxy(void **state)
+static void a_store_out_of_reach_names_the_ignored_proxy(void **)
 {
-	(void)state;
 	mock_stop();
 	assert_int_equal(setenv("https_proxy", text_make("http://127.0.0.1:%u", mock_port), 1), 0);
-	assert_int_equal(call(disk_main, "disk", "test", target, NULL), COMMAND_FAILED);
+	assert_int_equal(call(disk_main, "disk", "test", target, nullptr), COMMAND_FAILED);
 	assert_non_null(strstr(err, "a proxy is set"));
 	world->no_names = true;
-	assert_int_equal(call(disk_main, "disk", "test", target, NULL), COMMAND_FAILED);
+	assert_int_equal(call(disk_main, "disk", "test", target, nullptr), COMMAND_FAILED);
 	assert_non_null(strstr(err, "a proxy is set"));
 	assert_int_equal(unsetenv("https_proxy"), 0);
 }
 
-static void a_denial_names_the_rights_for_encryption(void **state)
+static void a_denial_names_the_rights_for_encryption(void **)
 {
-	(void)state;
 	mock_fail(INT_MAX, 403, "AccessDenied");
-	assert_int_equal(call(disk_main, "disk", "test", target, NULL), COMMAND_FAILED);
+	assert_int_equal(call(disk_main, "disk", "test", target, nullptr), COMMAND_FAILED);
 	assert_non_null(strstr(err, "kms:Decrypt and kms:GenerateDataKey"));
 }
 
-static void the_trial_names_the_end_of_a_sas(void **state)
+static void the_trial_names_the_end_of_a_sas(void **)
 {
-	(void)state;
 	use_address("azure://acct/votes");
 	save_credentials("se=2036-01-31&ske=2035-01-31&sig=SECRET\n");
-	assert_int_equal(call(disk_main, "disk", "test", target, NULL), 0);
+	assert_int_equal(call(disk_main, "disk", "test", target, nullptr), 0);
 	assert_non_null(strstr(out, "the SAS is valid until 2035-01-31 00:00 UTC"));
 }
 
@@ -361,12 +343,11 @@ static bool round_warns_of(const char *text)
 
 	must_write(++sequence);
 	must_read();
-	return strstr(trouble()->key_warning, text) != NULL;
+	return strstr(trouble()->key_warning, text) != nullptr;
 }
 
-static void refused_credentials_do_not_replace_those_that_work(void **state)
+static void refused_credentials_do_not_replace_those_that_work(void **)
 {
-	(void)state;
 	make_disk();
 	start_and_read();
 	mock->reader_id = "=READER/";
@@ -378,15 +359,14 @@ static void refused_credentials_do_not_replace_those_that_work(void **state)
 	assert_int_equal(trouble()->code, FAILURE_NONE);
 
 	/* The provider has learnt the new key meanwhile. */
-	mock->key_id = NULL;
+	mock->key_id = nullptr;
 	world->later_ms = 60 * 1000;
 	AWAIT(!round_warns_of("refused"));
 	assert_non_null(strstr(mock->last_put.head, "=SECOND/"));
 }
 
-static void refused_credentials_are_tried_at_once_when_the_previous_ones_end(void **state)
+static void refused_credentials_are_tried_at_once_when_the_previous_ones_end(void **)
 {
-	(void)state;
 	make_disk();
 	start_and_read();
 	mock->key_id = "=FIRST/";
@@ -398,16 +378,15 @@ static void refused_credentials_are_tried_at_once_when_the_previous_ones_end(voi
 	assert_in_range(mock->puts, 1, 5);
 }
 
-static void a_later_setting_of_the_bucket_is_reported_and_costs_no_vote(void **state)
+static void a_later_setting_of_the_bucket_is_reported_and_costs_no_vote(void **)
 {
-	(void)state;
 	make_disk();
 	start_and_read();
 	mock->header = "x-amz-expiration: rule-id=\"all\"\r\n";
 	must_write(1);
 	must_read();
 	assert_string_equal(trouble()->history, "expiry");
-	mock->header = NULL;
+	mock->header = nullptr;
 	must_write(2);
 	must_read();
 	assert_string_equal(trouble()->history, "");
@@ -447,7 +426,7 @@ static void load_bucket(const char *archive)
 
 static const char *without_commas(char *text)
 {
-	for (char *at = strchr(text, ','); at != NULL; at = strchr(at, ','))
+	for (char *at = strchr(text, ','); at != nullptr; at = strchr(at, ','))
 		memmove(at, at + 1, strlen(at));
 	return text;
 }
@@ -460,20 +439,19 @@ static void assert_output_has(const char *path)
 	char line[256];
 
 	assert_non_null(f);
-	while (rest != NULL && fgets(line, sizeof(line), f) != NULL)
+	while (rest != nullptr && fgets(line, sizeof(line), f) != nullptr)
 		rest = strstr(rest, without_commas(line));
 	assert_int_equal(fclose(f), 0);
-	if (rest == NULL)
+	if (rest == nullptr)
 		fail_msg("no %sin:\n%s", line, out);
 }
 
-static void a_bucket_of_release_0_4_0_is_read_and_written(void **state)
+static void a_bucket_of_release_0_4_0_is_read_and_written(void **)
 {
 	uint64_t next;
 
-	(void)state;
 	load_bucket("tests/golden/stored/0.4.0/bucket.tar.gz");
-	assert_int_equal(call(disk_main, "disk", "dump", "--output-as=json", target, NULL), 0);
+	assert_int_equal(call(disk_main, "disk", "dump", "--output-as=json", target, nullptr), 0);
 	assert_output_has("tests/golden/stored/0.4.0/bucket.json");
 	(void)snprintf(config.cluster_name, sizeof(config.cluster_name), "lab");
 	start_and_read();

@@ -17,7 +17,7 @@
 
 /* The two examples for objects in "Signature Calculations for the Authorization Header" of Amazon's
  * API reference for S3. */
-static void the_signer_agrees_with_amazons_examples(void **state)
+static void the_signer_agrees_with_amazons_examples(void **)
 {
 	static const char id[] = "AKIAIOSFODNN7EXAMPLE";
 	static const char secret[] = "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY";
@@ -33,9 +33,8 @@ static void the_signer_agrees_with_amazons_examples(void **state)
 					    { "x-amz-storage-class", "REDUCED_REDUNDANCY" } };
 	struct sigv4_request r = { "GET", "/test.txt", get, 4, hash, date, "us-east-1" };
 
-	(void)state;
 	sigv4_date(1369353600, date);
-	assert_true(sigv4_hash(NULL, 0, hash) && sigv4_sign(&r, id, secret, text));
+	assert_true(sigv4_hash(nullptr, 0, hash) && sigv4_sign(&r, id, secret, text));
 	assert_string_equal(
 		text, "AWS4-HMAC-SHA256 Credential=AKIAIOSFODNN7EXAMPLE/20130524/us-east-1/s3/"
 		      "aws4_request,SignedHeaders=host;range;x-amz-content-sha256;x-amz-date,"
@@ -47,7 +46,7 @@ static void the_signer_agrees_with_amazons_examples(void **state)
 			    "=98ad721746da40c64f1a55b78f14c238d841ea1380cd77a1b5971af0ece108bd");
 }
 
-static void an_address_gives_the_host_and_the_path(void **state)
+static void an_address_gives_the_host_and_the_path(void **)
 {
 	static const char *const cases[][3] = {
 		{ "s3://votes/a/b", "votes.s3.us-east-1.amazonaws.com", "/a/b/" },
@@ -65,7 +64,6 @@ static void an_address_gives_the_host_and_the_path(void **state)
 	struct bucket_address a;
 	struct bucket_place place;
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		assert_null(bucketaddr_parse(cases[i][0], &a));
 		bucketaddr_place(&a, &place);
@@ -88,7 +86,7 @@ static const char *parse(const char *text, bool sas)
 #define PAIR "aws_access_key_id = ID\naws_secret_access_key = s/e+c=\n"
 #define OTHER "aws_access_key_id = X\naws_secret_access_key = Y\naws_session_token = Z\n"
 
-static void credentials_are_read_as_tools_save_them(void **state)
+static void credentials_are_read_as_tools_save_them(void **)
 {
 	static const char *const cases[][2] = {
 		{ PAIR, "" },
@@ -114,11 +112,10 @@ static void credentials_are_read_as_tools_save_them(void **state)
 		  "T" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		const char *flaw = parse(cases[i][0], false);
 
-		if (flaw != NULL)
+		if (flaw != nullptr)
 			fail_msg("%s: %s", cases[i][0], flaw);
 		assert_string_equal(key.id, "ID");
 		assert_string_equal(key.secret, "s/e+c=");
@@ -128,7 +125,7 @@ static void credentials_are_read_as_tools_save_them(void **state)
 
 #define SAS "sp=rcw&se=2027-01-31T12:30:00Z&sig=a%2Bb%3D"
 
-static void a_sas_is_found_wherever_azure_prints_it(void **state)
+static void a_sas_is_found_wherever_azure_prints_it(void **)
 {
 	static const char *const cases[] = {
 		SAS,
@@ -140,7 +137,6 @@ static void a_sas_is_found_wherever_azure_prints_it(void **state)
 		"[default]\nsas = " SAS,
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		assert_null(parse(cases[i], true));
 		assert_string_equal(key.token, SAS);
@@ -148,7 +144,7 @@ static void a_sas_is_found_wherever_azure_prints_it(void **state)
 	}
 }
 
-static void a_sas_is_due_in_the_last_third_of_its_life(void **state)
+static void a_sas_is_due_in_the_last_third_of_its_life(void **)
 {
 	static const struct {
 		const char *sas, *end;
@@ -163,7 +159,6 @@ static void a_sas_is_due_in_the_last_third_of_its_life(void **state)
 	};
 	char date[STOREKEY_DATE_SIZE];
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		assert_null(parse(cases[i].sas, true));
 		assert_true(storekey_expiry_date(&key, date));
@@ -172,9 +167,8 @@ static void a_sas_is_due_in_the_last_third_of_its_life(void **state)
 	}
 }
 
-static void unclear_credentials_are_refused(void **state)
+static void unclear_credentials_are_refused(void **)
 {
-	(void)state;
 	assert_non_null(strstr(parse("", false), "aws_access_key_id = ID is missing"));
 	assert_non_null(strstr(parse("[a]\n" PAIR "[b]\n" OTHER, false), "several profiles"));
 	assert_non_null(strstr(parse(PAIR OTHER, false), "two different"));
@@ -193,13 +187,12 @@ static const uint8_t golden[] = "QARBPAIR"
 				"\xfc\x1f\2\7\11"
 				"\xf9\xf2\xb8\x4a";
 
-static void an_object_keeps_its_bytes(void **state)
+static void an_object_keeps_its_bytes(void **)
 {
 	static struct bucket_object o = { .bare_etags = true, .pair = "QARB" }, back;
 	uint8_t bytes[BUCKETWIRE_SIZE_MAX];
 	size_t size = sizeof(golden) - 1;
 
-	(void)state;
 	memcpy(o.nonce, "0123456789abcdef", sizeof(o.nonce));
 	o.pair[4096] = 7;
 	o.pair[4097] = 9;
@@ -215,12 +208,11 @@ static void an_object_keeps_its_bytes(void **state)
 	}
 }
 
-static void a_store_cannot_put_odd_text_into_a_log_or_a_request(void **state)
+static void a_store_cannot_put_odd_text_into_a_log_or_a_request(void **)
 {
 	static const char body[] = "<Error><Code>\033[2J</Code></Error>";
 	static struct storereply a;
 
-	(void)state;
 	storereply_take_header(&a, "ETag: \"a\"\rx: y\r\n", 16);
 	storereply_take_body(&a, body, sizeof(body));
 	storereply_end(&a, 400);
@@ -228,13 +220,12 @@ static void a_store_cannot_put_odd_text_into_a_log_or_a_request(void **state)
 	assert_string_equal(a.code, "");
 }
 
-static void the_console_of_minio_is_not_a_store(void **state)
+static void the_console_of_minio_is_not_a_store(void **)
 {
 	static const char body[] = "<Error><Code>InvalidArgument</Code><Message>S3 API Requests "
 				   "must be made to API port.</Message></Error>";
 	static struct storereply a;
 
-	(void)state;
 	storereply_take_body(&a, body, strlen(body));
 	storereply_end(&a, 400);
 	assert_int_equal(storereply_failure(&a), FAILURE_NOT_A_STORE);
@@ -254,5 +245,5 @@ int main(void)
 		cmocka_unit_test(the_console_of_minio_is_not_a_store),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -17,12 +17,11 @@ static uint32_t get_u32(struct codec *r)
 	return v;
 }
 
-static void reader_fails_once_and_stays_failed_at_the_first_byte_beyond_the_end(void **state)
+static void reader_fails_once_and_stays_failed_at_the_first_byte_beyond_the_end(void **)
 {
 	const uint8_t data[5] = { 1, 2, 3, 4, 5 };
 	struct codec r;
 
-	(void)state;
 	r = codec_reader(data, sizeof(data));
 	assert_int_equal(get_u32(&r), 0x04030201);
 	assert_int_equal(get_u32(&r), 0);
@@ -32,12 +31,11 @@ static void reader_fails_once_and_stays_failed_at_the_first_byte_beyond_the_end(
 	assert_false(codec_done(&r));
 }
 
-static void reader_with_bytes_left_is_not_done(void **state)
+static void reader_with_bytes_left_is_not_done(void **)
 {
 	const uint8_t data[3] = { 1, 2, 3 };
 	struct codec r;
 
-	(void)state;
 	r = codec_reader(data, sizeof(data));
 	(void)codec_small(&r, 0, UINT8_MAX);
 	(void)codec_small(&r, 0, UINT8_MAX);
@@ -46,13 +44,12 @@ static void reader_with_bytes_left_is_not_done(void **state)
 	assert_true(codec_done(&r));
 }
 
-static void reader_survives_a_size_that_would_wrap_around(void **state)
+static void reader_survives_a_size_that_would_wrap_around(void **)
 {
 	const uint8_t data[4] = { 1, 2, 3, 4 };
 	uint8_t out[4] = { 9, 9, 9, 9 };
 	struct codec r;
 
-	(void)state;
 	r = codec_reader(data, sizeof(data));
 	(void)codec_small(&r, 0, UINT8_MAX);
 	codec_raw(&r, out, sizeof(out));
@@ -61,12 +58,11 @@ static void reader_survives_a_size_that_would_wrap_around(void **state)
 	assert_int_equal(r.at, 1);
 }
 
-static void writer_writes_nothing_beyond_its_buffer(void **state)
+static void writer_writes_nothing_beyond_its_buffer(void **)
 {
 	uint8_t data[8];
 	struct codec w;
 
-	(void)state;
 	memset(data, 0xee, sizeof(data));
 	w = (struct codec){ .data = data, .size = 5 };
 	codec_u32(&w, &(uint32_t){ 0x04030201 });
@@ -78,11 +74,10 @@ static void writer_writes_nothing_beyond_its_buffer(void **state)
 		assert_int_equal(data[i], 0xee);
 }
 
-static void all_zero_notices_one_byte_at_any_place(void **state)
+static void all_zero_notices_one_byte_at_any_place(void **)
 {
-	uint8_t data[100] = { 0 };
+	uint8_t data[100] = {};
 
-	(void)state;
 	for (size_t size = 0; size <= sizeof(data); size++) {
 		assert_true(bytes_all_zero(data, size));
 		for (size_t at = 0; at < size; at++) {
@@ -98,7 +93,7 @@ static void all_zero_notices_one_byte_at_any_place(void **state)
 	}
 }
 
-static void everything_written_is_read_back_and_little_endian(void **state)
+static void everything_written_is_read_back_and_little_endian(void **)
 {
 	const uint8_t expected[] = { 0x12, 0x78, 0x56, 0x34, 0x12, 8, 7, 6,   5,  4,
 				     3,	   2,	 1,    'r',  'q',  0, 0, 'x', 'y' };
@@ -109,7 +104,6 @@ static void everything_written_is_read_back_and_little_endian(void **state)
 	struct codec w;
 	struct codec r;
 
-	(void)state;
 	w = (struct codec){ .data = data, .size = sizeof(data) };
 	(void)codec_small(&w, 0x12, UINT8_MAX);
 	codec_u32(&w, &(uint32_t){ 0x12345678 });
@@ -144,5 +138,5 @@ int main(void)
 		cmocka_unit_test(everything_written_is_read_back_and_little_endian),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -75,8 +75,8 @@ static enum state await(enum state wanted)
 static void begin(void)
 {
 	if (unshare(CLONE_NEWNET | CLONE_NEWNS) != 0 ||
-	    mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0 ||
-	    mount("none", "/sys/class/net", "tmpfs", 0, NULL) != 0 ||
+	    mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 ||
+	    mount("none", "/sys/class/net", "tmpfs", 0, nullptr) != 0 ||
 	    system("ip link add probe type veth peer name probe2 2>/dev/null") != 0)
 		skip_because("needs root, namespaces, veth and ip");
 	shell("for i in 0 1 2; do ip link add eth$i type veth peer name port$i && "
@@ -87,18 +87,16 @@ static void begin(void)
 	assert_int_equal(await(PLUGGED), PLUGGED);
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	if (cables.fd > 0)
 		(void)close(cables.fd);
 	cables.fd = -1;
 	return 0;
 }
 
-static void the_only_cable_is_pulled_twice(void **state)
+static void the_only_cable_is_pulled_twice(void **)
 {
-	(void)state;
 	begin();
 	ip("route add default via 192.0.2.254");
 	for (int i = 0; i < 2; i++) {
@@ -107,9 +105,8 @@ static void the_only_cable_is_pulled_twice(void **state)
 	}
 }
 
-static void a_port_that_returns_counts_as_down_until_the_split_is_decided(void **state)
+static void a_port_that_returns_counts_as_down_until_the_split_is_decided(void **)
 {
-	(void)state;
 	begin();
 	use_links((struct shm_links){ .count = 1, .host = { "192.0.2.1" }, .split_ms = 13000 });
 	ip("route add default via 192.0.2.254");
@@ -124,18 +121,16 @@ static void a_port_that_returns_counts_as_down_until_the_split_is_decided(void *
 	}
 }
 
-static void a_network_manager_may_remove_addresses_and_routes(void **state)
+static void a_network_manager_may_remove_addresses_and_routes(void **)
 {
-	(void)state;
 	begin();
 	AFTER("route add default via 192.0.2.254; addr add 203.0.113.1/24 dev eth2", PLUGGED);
 	AFTER("link set port0 down; addr flush dev eth0", UNPLUGGED);
 	AFTER("link set port0 up; addr add 192.0.2.1/24 dev eth0", PLUGGED);
 }
 
-static void a_cable_for_heartbeats_does_not_lead_to_clients(void **state)
+static void a_cable_for_heartbeats_does_not_lead_to_clients(void **)
 {
-	(void)state;
 	begin();
 	/* Nothing shows where the clients are. */
 	AFTER("route add unreachable default metric 9; link set port0 down", LINKS_DOWN);
@@ -145,18 +140,16 @@ static void a_cable_for_heartbeats_does_not_lead_to_clients(void **state)
 	AFTER("link set port1 down", UNPLUGGED);
 }
 
-static void a_service_address_outranks_the_default_route(void **state)
+static void a_service_address_outranks_the_default_route(void **)
 {
-	(void)state;
 	begin();
 	ip("route add default via 198.51.100.254; addr add 192.0.2.9/32 dev eth0 label eth0:web");
 	AFTER("link set port0 down", UNPLUGGED);
 	AFTER("addr add 198.51.100.9/24 dev eth1", LINKS_DOWN);
 }
 
-static void one_link_of_two_is_enough(void **state)
+static void one_link_of_two_is_enough(void **)
 {
-	(void)state;
 	begin();
 	use_links((struct shm_links){ .count = 2, .host = { "192.0.2.1", "198.51.100.1" } });
 	AFTER("route add default via 192.0.2.254; link set port0 down", PLUGGED);
@@ -166,13 +159,12 @@ static void one_link_of_two_is_enough(void **state)
 				      .host = { "192.0.2.1", "198.51.100.1", "203.0.113.1" } });
 	AFTER("addr add 203.0.113.1/24 dev eth2", PLUGGED);
 	AFTER("link set port2 down", UNPLUGGED);
-	use_links((struct shm_links){ 0 });
+	use_links((struct shm_links){});
 	assert_int_equal(await(PLUGGED), PLUGGED);
 }
 
-static void a_link_that_is_unknown_or_routed_is_never_down(void **state)
+static void a_link_that_is_unknown_or_routed_is_never_down(void **)
 {
-	(void)state;
 	begin();
 	AFTER("route add default via 192.0.2.254; link set port0 down", UNPLUGGED);
 	use_links((struct shm_links){ .count = 2, .host = { "192.0.2.1", "203.0.113.1" } });
@@ -180,9 +172,8 @@ static void a_link_that_is_unknown_or_routed_is_never_down(void **state)
 	AFTER("addr add 203.0.113.1/32 dev lo", PLUGGED);
 }
 
-static void ipv6_counts_alike(void **state)
+static void ipv6_counts_alike(void **)
 {
-	(void)state;
 	begin();
 	if (system("ip addr add 2001:db8::1/64 dev eth0 nodad") != 0)
 		skip_because("needs IPv6");
@@ -193,9 +184,8 @@ static void ipv6_counts_alike(void **state)
 	      LINKS_DOWN);
 }
 
-static void the_guests_of_a_bridge_are_no_cable(void **state)
+static void the_guests_of_a_bridge_are_no_cable(void **)
 {
-	(void)state;
 	begin();
 	if (system("ip link add br0 type bridge") != 0)
 		skip_because("needs bridges");
@@ -211,7 +201,7 @@ static void the_guests_of_a_bridge_are_no_cable(void **state)
 	AFTER("link set port0 up", PLUGGED);
 }
 
-static void the_links_are_those_of_this_node(void **state)
+static void the_links_are_those_of_this_node(void **)
 {
 	static const char *const keys[][2] = {
 		{ "nodelist.node.0.nodeid", "7" },	{ "nodelist.node.0.ring0_addr", "a0" },
@@ -219,9 +209,8 @@ static void the_links_are_those_of_this_node(void **state)
 		{ "nodelist.node.1.ring0_addr", "b0" }, { "nodelist.node.1.ring7_addr", "b7" },
 	};
 	static struct config_items items;
-	struct shm_links links = { 0 };
+	struct shm_links links = {};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(keys); i++)
 		config_add(&items, keys[i][0], keys[i][1]);
 	cmap_config_links(&items, 3, &links);
@@ -248,5 +237,5 @@ int main(void)
 
 	m = shm_create();
 	log_init(m, PROC_CHECKS);
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

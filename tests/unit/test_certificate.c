@@ -62,33 +62,30 @@ static void expect_expiry(const char *text, int64_t time_s, const char *date)
 	assert_string_equal(expiry.date, date);
 }
 
-static void what_is_no_certificate_has_no_date(void **state)
+static void what_is_no_certificate_has_no_date(void **)
 {
 	struct certificate_expiry expiry;
 
-	(void)state;
 	assert_false(certificate_read_expiry("/nonexistent/cert.pem", &expiry));
 	assert_false(certificate_read_expiry("/", &expiry));
 	for (size_t length = 0; length < 140; length++)
 		assert_false(read_text(expired, length, &expiry));
 }
 
-static void both_kinds_of_dates_are_read(void **state)
+static void both_kinds_of_dates_are_read(void **)
 {
-	(void)state;
 	expect_expiry(expired, 1609459200, "2021-01-01");
 	/* With a 32-bit time_t, GnuTLS reports the end of 2037 for any later date. */
 	if (sizeof(time_t) > 4)
 		expect_expiry(later, 2876860801, "2061-03-01");
 }
 
-static void the_first_certificate_of_a_chain_counts_also_after_text_and_with_crlf(void **state)
+static void the_first_certificate_of_a_chain_counts_also_after_text_and_with_crlf(void **)
 {
 	char text[4096];
 	char crlf[2 * sizeof(text)] = "";
 	char *to = crlf;
 
-	(void)state;
 	(void)snprintf(text, sizeof(text), "\xef\xbb\xbfSubject: CN=n\n\n%s%s", expired, later);
 	expect_expiry(text, 1609459200, "2021-01-01");
 	for (const char *p = text; *p != 0; *to++ = *p++)
@@ -106,5 +103,5 @@ int main(void)
 			the_first_certificate_of_a_chain_counts_also_after_text_and_with_crlf),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

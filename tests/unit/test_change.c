@@ -48,48 +48,42 @@ static void try_fault(const char *usual_text, enum mock_fault fault)
 			try_each_change(texts[i], fault, stride);
 }
 
-static void a_failed_step_is_undone(void **state)
+static void a_failed_step_is_undone(void **)
 {
-	(void)state;
 	try_fault(two_node, FAULT_FAIL);
 }
 
-static void a_signal_undoes_the_change(void **state)
+static void a_signal_undoes_the_change(void **)
 {
-	(void)state;
 	try_fault(qdevice, FAULT_SIGNAL);
 }
 
-static void the_same_command_finishes_after_a_kill(void **state)
+static void the_same_command_finishes_after_a_kill(void **)
 {
-	(void)state;
 	try_fault(one_witness, FAULT_KILL);
 }
 
-static void a_lost_node_never_leaves_two_quorums(void **state)
+static void a_lost_node_never_leaves_two_quorums(void **)
 {
-	(void)state;
 	try_fault(two_node, FAULT_NODE_LOST);
 }
 
-static void a_second_run_changes_nothing(void **state)
+static void a_second_run_changes_nothing(void **)
 {
-	(void)state;
 	begin(two_node);
 	put_everywhere("/var/lib/pcsd/known-hosts", "");
 	demand(setup("-yv", "witness:w3") == 0 && is_done() && said("cold_start: last"));
-	demand(strstr(mock->log, "node1: timeout 10 pcs cluster sync corosync") != NULL);
-	demand(strstr(mock->log, "maintenance") == NULL);
-	demand(mock_text(1, "/etc/systemd/system/corosync-qdevice.service") != NULL);
-	demand(strstr(mock->node[1].loaded, "name: node2") != NULL);
-	demand(strstr(mock->node[1].loaded, "# it's $(text) `only`; \"here\"\n") != NULL);
+	demand(strstr(mock->log, "node1: timeout 10 pcs cluster sync corosync") != nullptr);
+	demand(strstr(mock->log, "maintenance") == nullptr);
+	demand(mock_text(1, "/etc/systemd/system/corosync-qdevice.service") != nullptr);
+	demand(strstr(mock->node[1].loaded, "name: node2") != nullptr);
+	demand(strstr(mock->node[1].loaded, "# it's $(text) `only`; \"here\"\n") != nullptr);
 	mock->changes = 0;
 	demand(setup("--yes", "witness:w3") == 0 && said("Nothing to do") && mock->changes == 0);
 }
 
-static void the_standin_is_installed_wherever_pcs_is(void **state)
+static void the_standin_is_installed_wherever_pcs_is(void **)
 {
-	(void)state;
 	begin(two_node);
 	mock_put(1, "/usr/sbin/pcs", "");
 	demand(setup("--yes", "witness:w3") == 0 && is_done());
@@ -97,9 +91,8 @@ static void the_standin_is_installed_wherever_pcs_is(void **state)
 	assert_non_null(mock_text(1, "/etc/systemd/system/corosync-qdevice.service"));
 }
 
-static void refusals_change_nothing(void **state)
+static void refusals_change_nothing(void **)
 {
-	(void)state;
 	begin(two_node);
 	demand(setup("-nv", "witness:w3") == 0 && said("  1. Save") && !said("[1/"));
 	demand(setup("--yes") == COMMAND_USAGE);
@@ -116,9 +109,8 @@ static void refusals_change_nothing(void **state)
 	demand(mock->changes == 0);
 }
 
-static void a_key_on_one_node_reaches_the_others(void **state)
+static void a_key_on_one_node_reaches_the_others(void **)
 {
-	(void)state;
 	begin(two_node);
 	mock->no_witness_ssh = true;
 	mock_put(0, CREDENTIALS_DIR "/w3.psk", "as it was copied");
@@ -126,9 +118,8 @@ static void a_key_on_one_node_reaches_the_others(void **state)
 	assert_string_equal(mock_text(0, CREDENTIALS_DIR "/w3.psk"), "as it was copied");
 }
 
-static void a_replaced_key_comes_back_with_the_undo(void **state)
+static void a_replaced_key_comes_back_with_the_undo(void **)
 {
-	(void)state;
 	begin(two_node);
 	mock->no_vote = true;
 	mock_put(1, CREDENTIALS_DIR "/w3.psk", "wrong");
@@ -137,17 +128,15 @@ static void a_replaced_key_comes_back_with_the_undo(void **state)
 	assert_string_equal(mock_text(1, CREDENTIALS_DIR "/w3.psk"), "wrong");
 }
 
-static void the_administrators_maintenance_mode_stays(void **state)
+static void the_administrators_maintenance_mode_stays(void **)
 {
-	(void)state;
 	begin(one_witness);
 	mock->maintenance = true;
 	demand(setup("--yes", "witness:w3") == 0 && is_done() && mock->maintenance);
 }
 
-static void proxmox_gets_a_higher_version_also_for_the_undo(void **state)
+static void proxmox_gets_a_higher_version_also_for_the_undo(void **)
 {
-	(void)state;
 	begin(two_node);
 	put_everywhere(MOCK_PVE, two_node);
 	mock->no_vote = true;
@@ -155,12 +144,11 @@ static void proxmox_gets_a_higher_version_also_for_the_undo(void **state)
 	demand(mock_version(mock->node[1].loaded) == 9 && strstr(mock->node[1].loaded, "two_node"));
 	mock->no_vote = false;
 	demand(setup("--yes", "witness:w3") == 0 && is_done());
-	demand(strstr(mock->log, ": " CTL_CONFIG) == NULL);
+	demand(strstr(mock->log, ": " CTL_CONFIG) == nullptr);
 }
 
-static void an_unfinished_change_can_be_taken_back_on_another_node(void **state)
+static void an_unfinished_change_can_be_taken_back_on_another_node(void **)
 {
-	(void)state;
 	begin(two_node);
 	mock->fault = FAULT_KILL;
 	mock->fault_at = 25;
@@ -171,9 +159,8 @@ static void an_unfinished_change_can_be_taken_back_on_another_node(void **state)
 	mock_here = 0;
 }
 
-static void a_change_is_unfinished_only_while_its_saved_files_fit(void **state)
+static void a_change_is_unfinished_only_while_its_saved_files_fit(void **)
 {
-	(void)state;
 	begin(two_node);
 	assert_false(unfinished_exists());
 	mock->fault = FAULT_KILL;
@@ -191,9 +178,8 @@ static void a_change_is_unfinished_only_while_its_saved_files_fit(void **state)
 }
 
 /* The other two would wait for it after their initialisation. */
-static void there_is_no_way_back_to_an_arbiter_that_is_gone(void **state)
+static void there_is_no_way_back_to_an_arbiter_that_is_gone(void **)
 {
-	(void)state;
 	begin(QARB_WITH("   arbiter_w0: witness:w0\n   arbiter_w1: witness:w1\n"
 			"   arbiter_w2: witness:w2\n"));
 	put_everywhere(CREDENTIALS_DIR "/w2.psk", "key");
@@ -203,16 +189,16 @@ static void there_is_no_way_back_to_an_arbiter_that_is_gone(void **state)
 }
 
 /* crm writes two_node when a node joins. */
-static void a_file_with_two_node_and_qarb_is_never_reloaded(void **state)
+static void a_file_with_two_node_and_qarb_is_never_reloaded(void **)
 {
-	(void)state;
 	begin(FILE_WITH(
 		" two_node: 1\n device {\n  model: qarb\n  qarb {\n   witness: w1\n  }\n }\n"));
 	for (int n = 0; n < 2; n++)
 		memcpy(mock->node[n].loaded, one_witness, sizeof(one_witness));
 	mock->no_vote = true;
 	demand(setup("--yes", "witness:w1") == 1 && said("no way back") && !said("[undo"));
-	demand(setup("--yes", "--undo") == 1 && strstr(mock->node[0].loaded, "two_node") == NULL);
+	demand(setup("--yes", "--undo") == 1 &&
+	       strstr(mock->node[0].loaded, "two_node") == nullptr);
 	mock->no_vote = false;
 	demand(setup("--yes", "witness:w1") == 0);
 }
@@ -238,11 +224,10 @@ static void kill_at(int change)
 	demand(setup("--yes", "witness:w3") == 128 + SIGKILL);
 }
 
-static void an_undo_stops_qarbd_only_in_maintenance_mode(void **state)
+static void an_undo_stops_qarbd_only_in_maintenance_mode(void **)
 {
 	int at;
 
-	(void)state;
 	begin(one_witness);
 	at = find_change("node2: rm");
 	begin(one_witness);
@@ -251,11 +236,10 @@ static void an_undo_stops_qarbd_only_in_maintenance_mode(void **state)
 	demand(setup("--yes", "--undo") == 0 && is_as_before(one_witness));
 }
 
-static void a_late_undo_brings_corosync_qdevice_back(void **state)
+static void a_late_undo_brings_corosync_qdevice_back(void **)
 {
 	int at;
 
-	(void)state;
 	begin(qdevice);
 	put_everywhere("/var/lib/pcsd/known-hosts", "");
 	at = find_change("node2: systemctl enable corosync-qdevice");
@@ -267,11 +251,10 @@ static void a_late_undo_brings_corosync_qdevice_back(void **state)
 	assert_null(mock_text(1, "/etc/systemd/system/corosync-qdevice.service"));
 }
 
-static void a_second_run_also_goes_back_when_a_node_is_lost(void **state)
+static void a_second_run_also_goes_back_when_a_node_is_lost(void **)
 {
 	int at;
 
-	(void)state;
 	begin(two_node);
 	at = find_change("node1: " CTL_CONFIG);
 	begin(two_node);
@@ -284,9 +267,8 @@ static void a_second_run_also_goes_back_when_a_node_is_lost(void **state)
 }
 
 /* The last message before a split may reach only one side, which is then a meeting ahead. */
-static void without_ssh_the_sides_of_a_split_never_go_opposite_ways(void **state)
+static void without_ssh_the_sides_of_a_split_never_go_opposite_ways(void **)
 {
-	(void)state;
 	for (int failing = 0; failing < 2; failing++) {
 		int last = 0, seen = 0;
 
@@ -308,7 +290,7 @@ static void without_ssh_the_sides_of_a_split_never_go_opposite_ways(void **state
 	}
 }
 
-static void a_key_does_not_inherit_the_mode_of_a_readable_file(void **state)
+static void a_key_does_not_inherit_the_mode_of_a_readable_file(void **)
 {
 	char path[] = "/tmp/qarb-key-XXXXXX";
 	int fd = mkstemp(path);
@@ -316,15 +298,13 @@ static void a_key_does_not_inherit_the_mode_of_a_readable_file(void **state)
 	bool good = fchmod(fd, 0644) == 0 && __real_local_write(path, "key", 0600) &&
 		    stat(path, &st) == 0 && (st.st_mode & 0777) == 0600;
 
-	(void)state;
 	(void)close(fd);
 	(void)unlink(path);
 	assert_true(good);
 }
 
-static void the_plan_names_what_a_dropout_would_cost(void **state)
+static void the_plan_names_what_a_dropout_would_cost(void **)
 {
-	(void)state;
 	begin(one_witness);
 	demand(setup("--dry-run", "witness:w3") == 0 && said("A split meanwhile is won by"));
 	demand(!said("/etc/pve"));
@@ -360,5 +340,5 @@ int main(void)
 		cmocka_unit_test(the_plan_names_what_a_dropout_would_cost),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

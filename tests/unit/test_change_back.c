@@ -10,7 +10,7 @@
 #include "qarbctl/node/unfinished.h"
 #include "sys/smallfile.h"
 
-/* in: text, NULL for any. */
+/* in: text, nullptr for any. */
 static int count_dated_copies(int node, const char *text)
 {
 	static const char prefix[] = HISTORY "/corosync.conf.2";
@@ -20,15 +20,14 @@ static int count_dated_copies(int node, const char *text)
 		const struct mock_file *f = &mock->node[node].file[i];
 
 		if (strncmp(f->path, prefix, strlen(prefix)) == 0 &&
-		    (text == NULL || strcmp(f->text, text) == 0))
+		    (text == nullptr || strcmp(f->text, text) == 0))
 			count++;
 	}
 	return count;
 }
 
-static void a_refusal_names_the_real_mistake_and_the_right_command(void **state)
+static void a_refusal_names_the_real_mistake_and_the_right_command(void **)
 {
-	(void)state;
 	begin(one_witness);
 	demand(run(set, "--yes", "algorithm=FFSPLIT") == COMMAND_FAILED);
 	demand(said("must be one of lms, ffsplit") && !said("votes ="));
@@ -38,9 +37,8 @@ static void a_refusal_names_the_real_mistake_and_the_right_command(void **state)
 	demand(mock->changes == 0);
 }
 
-static void sbd_is_shown_that_two_node_has_ended(void **state)
+static void sbd_is_shown_that_two_node_has_ended(void **)
 {
-	(void)state;
 	begin(two_node);
 	demand(run(setup, "--yes", "witness:w1") == 0);
 	for (int n = 1; n <= 2; n++)
@@ -49,12 +47,11 @@ static void sbd_is_shown_that_two_node_has_ended(void **state)
 					"node%d: corosync-cmapctl -s quorum.two_node u8 0 \n",
 					n, n)));
 	mock->log[0] = 0;
-	demand(run(remove, "--yes") == 0 && strstr(mock->log, "cmapctl") == NULL);
+	demand(run(remove, "--yes") == 0 && strstr(mock->log, "cmapctl") == nullptr);
 }
 
-static void the_plan_shows_the_diff_and_the_cost(void **state)
+static void the_plan_shows_the_diff_and_the_cost(void **)
 {
-	(void)state;
 	begin(two_node);
 	demand(run(setup, "--dry-run", "--verbose", "witness:w1") == 0);
 	demand(said("\n- two_node:\t1\n") && said("\n+   witness: w1\n"));
@@ -68,21 +65,19 @@ static void the_plan_shows_the_diff_and_the_cost(void **state)
 	demand(mock->changes == 0);
 }
 
-static void each_change_that_is_made_leaves_a_dated_copy(void **state)
+static void each_change_that_is_made_leaves_a_dated_copy(void **)
 {
-	(void)state;
 	begin(qdevice);
 	mock->no_vote = true;
-	demand(run(setup, "--yes", "witness:w1") == 1 && count_dated_copies(0, NULL) == 0);
+	demand(run(setup, "--yes", "witness:w1") == 1 && count_dated_copies(0, nullptr) == 0);
 	mock->no_vote = false;
 	demand(run(setup, "--yes", "witness:w1") == 0 && run(setup, "--yes", "witness:w3") == 0);
 	for (int n = 0; n < 2; n++)
-		demand(count_dated_copies(n, qdevice) == 1 && count_dated_copies(n, NULL) == 2);
+		demand(count_dated_copies(n, qdevice) == 1 && count_dated_copies(n, nullptr) == 2);
 }
 
-static void a_file_that_differs_is_refused_with_its_line(void **state)
+static void a_file_that_differs_is_refused_with_its_line(void **)
 {
-	(void)state;
 	begin(two_node);
 	mock_put(1, CTL_CONFIG, FILE_OF(PAIR, " # for 2\n two_node:\t1\n"));
 	demand(run(setup, "--yes", "witness:w1") == COMMAND_UNSAFE);
@@ -96,13 +91,12 @@ static bool file_has(const char *path, const char *text)
 	return smallfile_read_line(path, line, sizeof(line)) && strcmp(line, text) == 0;
 }
 
-static void a_file_keeps_its_links_owner_and_group(void **state)
+static void a_file_keeps_its_links_owner_and_group(void **)
 {
 	char directory[] = "/tmp/qarb-links-XXXXXX", file[64], soft[64], hard[64];
-	struct stat before = { 0 }, after = { 0 };
+	struct stat before = {}, after = {};
 	bool good;
 
-	(void)state;
 	assert_non_null(mkdtemp(directory));
 	(void)snprintf(file, sizeof(file), "%s/file", directory);
 	(void)snprintf(soft, sizeof(soft), "%s/soft", directory);
@@ -126,16 +120,16 @@ static void a_file_keeps_its_links_owner_and_group(void **state)
 /* Whether both nodes run with this file, whatever its version, and with nothing else. */
 static bool cluster_has(const char *text)
 {
-	bool qarb = strstr(text, "model: qarb") != NULL;
+	bool qarb = strstr(text, "model: qarb") != nullptr;
 
 	for (int i = 0; i < 2; i++) {
 		const struct mock_node *n = &mock->node[i];
 
 		if (!node_same(mock_text(i, CTL_CONFIG), text) || !node_same(n->loaded, text) ||
 		    n->masked || n->qarbd != qarb || n->enabled != qarb ||
-		    n->qdevice != (strstr(text, "model: net") != NULL) ||
-		    mock_text(i, NODE_SAVED_OLD) != NULL ||
-		    (!qarb && mock_text(i, UNIT_WHOLE) != NULL))
+		    n->qdevice != (strstr(text, "model: net") != nullptr) ||
+		    mock_text(i, NODE_SAVED_OLD) != nullptr ||
+		    (!qarb && mock_text(i, UNIT_WHOLE) != nullptr))
 			return false;
 	}
 	return !mock->maintenance;
@@ -143,8 +137,8 @@ static bool cluster_has(const char *text)
 
 static bool loaded(const char *text)
 {
-	return strstr(mock->node[0].loaded, text) != NULL &&
-	       strstr(mock->node[1].loaded, text) != NULL;
+	return strstr(mock->node[0].loaded, text) != nullptr &&
+	       strstr(mock->node[1].loaded, text) != nullptr;
 }
 
 /* An administrator replaces the first `old` in the file of both nodes, and reloads it. */
@@ -168,11 +162,10 @@ static void begin_with_setup(const char *text)
 	mock->changes = 0;
 }
 
-static void set_refuses_bad_input(void **state)
+static void set_refuses_bad_input(void **)
 {
 	static const char *const words[] = { "", "=1", "evict", ".a=1", "a.=1", "a..b=1", "a b=1" };
 
-	(void)state;
 	begin(one_witness);
 	for (size_t i = 0; i < ARRAY_SIZE(words); i++)
 		demand(run(set, "--yes", words[i]) == COMMAND_USAGE && said("must be KEY=VALUE"));
@@ -188,20 +181,18 @@ static void set_refuses_bad_input(void **state)
 	demand(run(set, "--yes", "evict=off") == 1 && said("first run 'qarbctl setup'"));
 }
 
-static void set_writes_and_removes_keys_with_a_reload(void **state)
+static void set_writes_and_removes_keys_with_a_reload(void **)
 {
-	(void)state;
 	begin(one_witness);
 	demand(run(set, "--yes", "cold_start=all", "heuristics.a.program=/bin/echo $x='1'") == 0);
 	demand(loaded("   cold_start: all\n") && loaded("     program: /bin/echo $x='1'\n"));
 	demand(run(set, "--yes", "cold_start=all") == 0 && said("Nothing to do"));
 	demand(run(set, "--yes", "cold_start=", "heuristics.a.program=") == 0);
-	demand(cluster_has(one_witness) && strstr(mock->log, "systemctl") == NULL);
+	demand(cluster_has(one_witness) && strstr(mock->log, "systemctl") == nullptr);
 }
 
-static void set_ends_only_when_qarbd_has_the_value(void **state)
+static void set_ends_only_when_qarbd_has_the_value(void **)
 {
-	(void)state;
 	begin(one_witness);
 	mock->node[1].keeps_cold_start = true;
 	demand(run(set, "--yes", "cold_start=all") == 1 && said("not taken the new settings"));
@@ -210,26 +201,23 @@ static void set_ends_only_when_qarbd_has_the_value(void **state)
 
 bool __wrap_nowayout_is(const char *class, const char *device);
 
-bool __wrap_nowayout_is(const char *class, const char *device)
+bool __wrap_nowayout_is(const char *, const char *device)
 {
-	(void)class;
 	return strcmp(device, "/dev/watchdog7") == 0;
 }
 
-static void qarbd_is_not_stopped_to_leave_a_watchdog_with_nowayout(void **state)
+static void qarbd_is_not_stopped_to_leave_a_watchdog_with_nowayout(void **)
 {
-	(void)state;
 	begin(FILE_OF(PAIR, QARB_WITH("   witness: w1\n   watchdog: /dev/watchdog7\n")));
 	demand(run(set, "--yes", "watchdog=") == COMMAND_UNSAFE && said("nowayout"));
 	demand(run(remove, "--yes") == COMMAND_UNSAFE && said("nowayout"));
 	demand(mock->changes == 0);
 }
 
-static void the_votes_follow_the_algorithm(void **state)
+static void the_votes_follow_the_algorithm(void **)
 {
 	static struct conf f;
 
-	(void)state;
 	begin(one_witness);
 	demand(run(set, "--yes", "algorithm=ffsplit") == 0 && loaded("  votes: 1\n"));
 	demand(run(set, "--yes", "algorithm=") == 0 && cluster_has(one_witness));
@@ -238,9 +226,8 @@ static void the_votes_follow_the_algorithm(void **state)
 	assert_string_equal(config_find(&f.items, "quorum.device.votes"), "4");
 }
 
-static void undo_takes_back_the_last_change_once(void **state)
+static void undo_takes_back_the_last_change_once(void **)
 {
-	(void)state;
 	begin(one_witness);
 	demand(run(undo, "--yes") == 0 && said("Nothing to do"));
 	demand(run(arbiter, "replace", "--yes", "witness", "witness:w3") == 0 && loaded("w3"));
@@ -253,9 +240,8 @@ static void undo_takes_back_the_last_change_once(void **state)
 	demand(run(setup, "--undo", "--yes") == 0 && said("Nothing to do") && loaded("evict: off"));
 }
 
-static void undo_keeps_what_others_have_changed(void **state)
+static void undo_keeps_what_others_have_changed(void **)
 {
-	(void)state;
 	begin(one_witness);
 	demand(run(set, "--yes", "evict=off", "cold_start=all", "heuristics.a.program=/bin/a") ==
 	       0);
@@ -270,11 +256,10 @@ static void undo_keeps_what_others_have_changed(void **state)
 	demand(run(undo, "--yes") == 1 && said("another quorum device"));
 }
 
-static void remove_gives_the_old_file_and_the_old_device(void **state)
+static void remove_gives_the_old_file_and_the_old_device(void **)
 {
 	const char *const texts[] = { two_node, qdevice };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(texts); i++) {
 		begin_with_setup(texts[i]);
 		demand(run(undo, "--yes") == 0 && cluster_has(texts[i]));
@@ -291,9 +276,8 @@ static void remove_gives_the_old_file_and_the_old_device(void **state)
 	}
 }
 
-static void remove_keeps_what_others_have_changed(void **state)
+static void remove_keeps_what_others_have_changed(void **)
 {
-	(void)state;
 	begin_with_setup(qdevice);
 	edit("}\nnodelist", " # slow\n token: 3001\n}\nnodelist");
 	demand(run(remove, "--yes") == 0 && loaded(" # slow\n token: 3001\n"));
@@ -301,7 +285,7 @@ static void remove_keeps_what_others_have_changed(void **state)
 	demand(cluster_has(qdevice));
 }
 
-static void remove_follows_a_new_node_list(void **state)
+static void remove_follows_a_new_node_list(void **)
 {
 	static struct conf f;
 	struct past_changes_change setup = {
@@ -311,7 +295,6 @@ static void remove_follows_a_new_node_list(void **state)
 			QARB_WITH("")),
 	};
 
-	(void)state;
 	conf_begin(&f, "totem {\n\tcluster_name: lab\n}\nnodelist {\n"
 		       "\tnode {\n\t\tnodeid: 2\n\t\tname: b\n\t}\n"
 		       "\tnode {\n\t\tnodeid: 3\n\t\tname: c\n\t}\n" NODE(1) "}\n"
@@ -325,9 +308,8 @@ static void remove_follows_a_new_node_list(void **state)
 										  "quorum {\n}\n");
 }
 
-static void remove_without_a_history_leaves_no_device(void **state)
+static void remove_without_a_history_leaves_no_device(void **)
 {
-	(void)state;
 	begin(one_witness);
 	demand(run(timing, "--apply", "--yes", "--profile=fast-patient") == 0 &&
 	       loaded("consensus"));
@@ -335,9 +317,8 @@ static void remove_without_a_history_leaves_no_device(void **state)
 	demand(loaded("two_node: 1") && !loaded("device") && !loaded("consensus"));
 }
 
-static void remove_refuses_what_cannot_work(void **state)
+static void remove_refuses_what_cannot_work(void **)
 {
-	(void)state;
 	begin_with_setup(qdevice);
 	mock->agents = true;
 	demand(run(remove, "--yes") == COMMAND_UNSAFE && said("remove them first"));
@@ -348,7 +329,7 @@ static void remove_refuses_what_cannot_work(void **state)
 	mock->no_qnetd = false;
 	mock->qnetd_refuses = true;
 	demand(run(remove, "--yes") == 1 && said("does not vote") && said("as it was before"));
-	demand(mock_votes(0) && mock_votes(1) && mock_text(1, UNIT_WHOLE) != NULL);
+	demand(mock_votes(0) && mock_votes(1) && mock_text(1, UNIT_WHOLE) != nullptr);
 	demand(run(remove, "--yes", "--no-device") == 0 && loaded("two_node: 1") && !loaded("net"));
 	demand(said("pcmk_delay_max"));
 }
@@ -358,7 +339,7 @@ static void remove_refuses_what_cannot_work(void **state)
 static void try_faults(int (*command)(int, char **), const char *text, enum mock_fault fault,
 		       bool back)
 {
-	static const char *const argv[] = { "command", "--yes", NULL };
+	static const char *const argv[] = { "command", "--yes", nullptr };
 	static struct mock start;
 	int stride = mock_stride(7);
 	int changes;
@@ -381,9 +362,8 @@ static void try_faults(int (*command)(int, char **), const char *text, enum mock
 	}
 }
 
-static void remove_and_undo_survive_a_fault_at_any_point(void **state)
+static void remove_and_undo_survive_a_fault_at_any_point(void **)
 {
-	(void)state;
 	for (enum mock_fault fault = FAULT_FAIL; fault <= FAULT_NODE_LOST; fault++) {
 		for (int back = 0; back < 2; back++) {
 			try_faults(remove_main, two_node, fault, back);
@@ -393,9 +373,8 @@ static void remove_and_undo_survive_a_fault_at_any_point(void **state)
 	}
 }
 
-static void undo_takes_back_an_unfinished_change_before_a_finished_one(void **state)
+static void undo_takes_back_an_unfinished_change_before_a_finished_one(void **)
 {
-	(void)state;
 	begin(one_witness);
 	demand(run(set, "--yes", "evict=off") == 0);
 	mock->fault = FAULT_KILL;
@@ -406,9 +385,8 @@ static void undo_takes_back_an_unfinished_change_before_a_finished_one(void **st
 	demand(run(undo, "--yes") == 0 && cluster_has(one_witness));
 }
 
-static void an_unfinished_undo_names_the_way_back(void **state)
+static void an_unfinished_undo_names_the_way_back(void **)
 {
-	(void)state;
 	begin(one_witness);
 	demand(run(set, "--yes", "evict=off") == 0);
 	mock->fault = FAULT_NODE_LOST;
@@ -418,9 +396,8 @@ static void an_unfinished_undo_names_the_way_back(void **state)
 	demand(run(setup, "--undo", "--yes") == 0 && loaded("evict: off"));
 }
 
-static void undo_names_the_only_key_if_that_was_edited(void **state)
+static void undo_names_the_only_key_if_that_was_edited(void **)
 {
-	(void)state;
 	begin(one_witness);
 	demand(run(set, "--yes", "cold_start=all") == 0);
 	edit("cold_start: all", "cold_start: last");
@@ -428,26 +405,23 @@ static void undo_names_the_only_key_if_that_was_edited(void **state)
 	       said("Nothing to do"));
 }
 
-static void the_undo_of_a_removal_still_knows_the_original_device(void **state)
+static void the_undo_of_a_removal_still_knows_the_original_device(void **)
 {
-	(void)state;
 	begin_with_setup(qdevice);
 	demand(run(remove, "--yes", "--no-device") == 0 && run(undo, "--yes") == 0);
 	demand(run(remove, "--yes") == 0 && cluster_has(qdevice));
 }
 
-static void an_arbiter_with_a_new_address_is_not_emptied(void **state)
+static void an_arbiter_with_a_new_address_is_not_emptied(void **)
 {
-	(void)state;
 	begin(one_witness);
 	demand(run(arbiter, "replace", "--yes", "witness:w1", "witness:w1.example.org") == 0);
 	demand(!said("disk init"));
 	demand(run(undo, "--yes") == 0 && !said("disk init"));
 }
 
-static void remove_names_an_arbiter_that_it_could_not_empty(void **state)
+static void remove_names_an_arbiter_that_it_could_not_empty(void **)
 {
-	(void)state;
 	begin(one_witness);
 	demand(run(remove, "--yes") == 0 && !said("could not be emptied"));
 	begin(one_witness);
@@ -456,9 +430,8 @@ static void remove_names_an_arbiter_that_it_could_not_empty(void **state)
 	demand(said("'qarbctl disk init --force --label witness witness:w1/lab'"));
 }
 
-static void set_warns_where_a_new_gateway_does_not_answer(void **state)
+static void set_warns_where_a_new_gateway_does_not_answer(void **)
 {
-	(void)state;
 	begin(one_witness);
 	mock->node[0].router_answers = true;
 	demand(run(set, "--dry-run", "gateway=auto") == 0 && !said("warning: 10.0.0.1: check g"));
@@ -475,9 +448,8 @@ static void forget_setup(int node)
 			memset(f, 0, sizeof(*f));
 }
 
-static void remove_on_a_replaced_node_drops_no_device_that_its_peer_knows(void **state)
+static void remove_on_a_replaced_node_drops_no_device_that_its_peer_knows(void **)
 {
-	(void)state;
 	begin_with_setup(qdevice);
 	forget_setup(0);
 	mock->changes = 0;
@@ -521,5 +493,5 @@ int main(void)
 		cmocka_unit_test(remove_on_a_replaced_node_drops_no_device_that_its_peer_knows),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

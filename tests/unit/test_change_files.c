@@ -4,8 +4,8 @@
 #include "model/config_key.h"
 #include "qarbctl/shared/ctl.h"
 
-#define arbiter(...) call(arbiter_main, "arbiter", __VA_ARGS__, NULL)
-#define apply(...) call(timing_main, "timing", "--apply", __VA_ARGS__, NULL)
+#define arbiter(...) call(arbiter_main, "arbiter", __VA_ARGS__, nullptr)
+#define apply(...) call(timing_main, "timing", "--apply", __VA_ARGS__, nullptr)
 
 /* Run the command twice. The second run must compute the same file. */
 #define TWICE(command)                                                                             \
@@ -22,13 +22,12 @@ bool __wrap_past_changes_had_arbiter(const char *word)
 	return strcmp(word, "w2") == 0;
 }
 
-static void arbiters_are_added_replaced_and_removed(void **state)
+static void arbiters_are_added_replaced_and_removed(void **)
 {
-	(void)state;
 	TWICE(arbiter("add", "witness:w2.example.org", "/dev/x"));
 	assert_true(has(node.file, QARB "arbiter_w2", "witness:w2.example.org"));
 	TWICE(arbiter("replace", "w2", "witness:w4"));
-	assert_true(strstr(node.file, "w2") == NULL && strstr(node.file, "w4") != NULL);
+	assert_true(strstr(node.file, "w2") == nullptr && strstr(node.file, "w4") != nullptr);
 	assert_false(node.initialised);
 	refused(arbiter("replace", "w9", "witness:w4"), COMMAND_FAILED, "the order is OLD NEW");
 	assert_int_equal(arbiter("replace", "w9", "witness:w5"), COMMAND_FAILED);
@@ -39,22 +38,21 @@ static void arbiters_are_added_replaced_and_removed(void **state)
 	refused(arbiter("replace", "w1"), COMMAND_USAGE, "replace OLD NEW");
 }
 
-static void the_list_has_the_table_and_the_addresses(void **state)
+static void the_list_has_the_table_and_the_addresses(void **)
 {
 	struct ipc_status *s = &node.answer.status;
 
-	(void)state;
 	s->node_count = 1;
 	s->node[0].node_id = 2;
 	(void)snprintf(s->disk[0].name, sizeof(s->disk[0].name), "w1");
 	(void)snprintf(s->disk[0].device, sizeof(s->disk[0].device), "witness:a/lab");
 	assert_int_equal(arbiter("list"), COMMAND_DONE);
-	assert_true(strstr(out, "MEMBER") != NULL && strstr(out, "w1 is witness:a/lab\n") != NULL);
+	assert_true(strstr(out, "MEMBER") != nullptr &&
+		    strstr(out, "w1 is witness:a/lab\n") != nullptr);
 }
 
-static void an_arbiter_replaces_itself_only_if_it_does_not_work(void **state)
+static void an_arbiter_replaces_itself_only_if_it_does_not_work(void **)
 {
-	(void)state;
 	assert_int_equal(arbiter("replace", "witness", "witness:w1/lab"), COMMAND_DONE);
 	assert_true(node.initialised);
 	arb->disk[0].phase = DISK_BEATING;
@@ -66,14 +64,14 @@ static void an_arbiter_replaces_itself_only_if_it_does_not_work(void **state)
 }
 
 /* With three nodes, corosync adds 650 ms to the token. */
-static void the_token_and_its_times_are_written_together(void **state)
+static void the_token_and_its_times_are_written_together(void **)
 {
-	(void)state;
 	TWICE(apply("--token=3000"));
 	assert_true(has(node.file, "totem.consensus", "3000"));
-	assert_int_equal(call(timing_main, "timing", "--suggest", "--token=9350", NULL),
+	assert_int_equal(call(timing_main, "timing", "--suggest", "--token=9350", nullptr),
 			 COMMAND_DONE);
-	assert_true(strstr(out, "token: 9350\n") != NULL && strstr(out, "dead_ms: 7500\n") != NULL);
+	assert_true(strstr(out, "token: 9350\n") != nullptr &&
+		    strstr(out, "dead_ms: 7500\n") != nullptr);
 	TWICE(apply("--token=9350"));
 	assert_true(has(node.file, "totem.token", "9350") &&
 		    has(node.file, QARB "dead_ms", "7500") &&
@@ -83,7 +81,7 @@ static void the_token_and_its_times_are_written_together(void **state)
 	refused(apply("--token=10"), COMMAND_USAGE, "300");
 	refused(apply("--token=1000", "--round-trip=300"), COMMAND_UNSAFE, "needs --token=");
 	refused(apply("--config=/x"), COMMAND_USAGE, "--config");
-	refused(call(timing_main, "timing", "--token=5000", "--yes", NULL), COMMAND_USAGE,
+	refused(call(timing_main, "timing", "--token=5000", "--yes", nullptr), COMMAND_USAGE,
 		"--apply");
 }
 

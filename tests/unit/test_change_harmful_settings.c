@@ -16,11 +16,11 @@
 #define SBD_FILE "/etc/default/sbd"
 #define SBD_PID "/run/sbd.pid"
 
-#define setup(...) mock_run(setup_main, (const char *const[]){ "setup", __VA_ARGS__, NULL })
+#define setup(...) mock_run(setup_main, (const char *const[]){ "setup", __VA_ARGS__, nullptr })
 #define apply(...)                                                                                 \
-	mock_run(timing_main, (const char *const[]){ "timing", "--apply", __VA_ARGS__, NULL })
-#define set(...) mock_run(set_main, (const char *const[]){ "set", "--yes", __VA_ARGS__, NULL })
-#define said(text) (strstr(mock_output, text) != NULL)
+	mock_run(timing_main, (const char *const[]){ "timing", "--apply", __VA_ARGS__, nullptr })
+#define set(...) mock_run(set_main, (const char *const[]){ "set", "--yes", __VA_ARGS__, nullptr })
+#define said(text) (strstr(mock_output, text) != nullptr)
 #define demand(condition)                                                                          \
 	do {                                                                                       \
 		if (!(condition))                                                                  \
@@ -34,9 +34,9 @@ FILE *__wrap_fopen(const char *path, const char *mode);
 
 FILE *__wrap_fopen(const char *path, const char *mode)
 {
-	char *text = mock != NULL ? mock_text(mock_here, path) : NULL;
+	char *text = mock != nullptr ? mock_text(mock_here, path) : nullptr;
 
-	return text != NULL ? fmemopen(text, strlen(text), "r") : __real_fopen(path, mode);
+	return text != nullptr ? fmemopen(text, strlen(text), "r") : __real_fopen(path, mode);
 }
 
 void __real_local_confirm(const struct change_options *o);
@@ -51,7 +51,7 @@ static struct colleague {
 
 void __wrap_local_confirm(const struct change_options *o)
 {
-	if (colleague.path != NULL)
+	if (colleague.path != nullptr)
 		mock_put(colleague.node, colleague.path, colleague.text);
 	mock->maintenance |= colleague.starts_maintenance;
 	__real_local_confirm(o);
@@ -60,7 +60,7 @@ void __wrap_local_confirm(const struct change_options *o)
 static void begin(const char *text)
 {
 	mock_reset(text);
-	colleague = (struct colleague){ 0 };
+	colleague = (struct colleague){};
 	for (int n = 0; n < 2; n++)
 		mock_put(n, CREDENTIALS_DIR "/w1.psk", "key");
 }
@@ -71,9 +71,8 @@ static void start_sbd(int node, const char *settings)
 	mock_put(node, SBD_PID, "7\n");
 }
 
-static void times_that_make_sbd_reset_a_node_are_refused(void **state)
+static void times_that_make_sbd_reset_a_node_are_refused(void **)
 {
-	(void)state;
 	begin(usual);
 	start_sbd(1, "SBD_WATCHDOG_TIMEOUT=5\n");
 	demand(apply("--yes", "--token=10000") == COMMAND_UNSAFE);
@@ -86,9 +85,8 @@ static void times_that_make_sbd_reset_a_node_are_refused(void **state)
 	demand(setup("--yes", "witness:w1") == COMMAND_UNSAFE && mock->changes == 0);
 }
 
-static void the_plan_has_the_warnings_of_each_node(void **state)
+static void the_plan_has_the_warnings_of_each_node(void **)
 {
-	(void)state;
 	begin(FILE_OF("", PAIR, DEVICE_WITH("   on_arbiter: /opt/tell\n")));
 	mock_put(0, "/opt/tell", "");
 	demand(apply("--dry-run", "--token=5000") == 0 && !said("warning: node1"));
@@ -98,10 +96,10 @@ static void the_plan_has_the_warnings_of_each_node(void **state)
 static int replace_the_witness(void)
 {
 	return mock_run(arbiter_main, (const char *const[]){ "arbiter", "replace", "--yes",
-							     "witness", "witness:w3", NULL });
+							     "witness", "witness:w3", nullptr });
 }
 
-static void an_edit_while_the_question_waits_is_never_overwritten(void **state)
+static void an_edit_while_the_question_waits_is_never_overwritten(void **)
 {
 	static const char three[] = FILE_OF(" config_version: 7\n", PAIR NODE(3), DEVICE_WITH(""));
 	static const char later[] = FILE_OF(" config_version: 12\n", PAIR, DEVICE_WITH(""));
@@ -112,7 +110,6 @@ static void an_edit_while_the_question_waits_is_never_overwritten(void **state)
 		{ .node = 0, .path = MOCK_PVE, .text = three },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < 3 * ARRAY_SIZE(edits); i++) {
 		int code;
 
@@ -132,11 +129,10 @@ static void an_edit_while_the_question_waits_is_never_overwritten(void **state)
 	demand(apply("--yes", "--no-ssh", "--token=5000") == COMMAND_UNSAFE && mock->changes == 0);
 }
 
-static void an_undo_overwrites_no_edit(void **state)
+static void an_undo_overwrites_no_edit(void **)
 {
 	int changes;
 
-	(void)state;
 	begin(usual);
 	mock->fault = FAULT_KILL;
 	mock->fault_at = 10;
@@ -150,9 +146,8 @@ static void an_undo_overwrites_no_edit(void **state)
 	demand(mock->changes == changes);
 }
 
-static void a_maintenance_mode_that_begins_while_the_question_waits_stays(void **state)
+static void a_maintenance_mode_that_begins_while_the_question_waits_stays(void **)
 {
-	(void)state;
 	begin(usual);
 	mock->agents = true;
 	colleague.starts_maintenance = true;
@@ -160,11 +155,10 @@ static void a_maintenance_mode_that_begins_while_the_question_waits_stays(void *
 	demand(replace_the_witness() == 0 && mock->maintenance);
 }
 
-static void nodes_of_different_releases_are_refused_in_one_line(void **state)
+static void nodes_of_different_releases_are_refused_in_one_line(void **)
 {
 	const char *text = mock->node[0].loaded;
 
-	(void)state;
 	begin(usual);
 	mock->older_release = true;
 	demand(setup("--yes", "witness:w1") == COMMAND_FAILED && mock->changes == 0);
@@ -172,10 +166,10 @@ static void nodes_of_different_releases_are_refused_in_one_line(void **state)
 		mock_output,
 		"qarbctl: node2 has another release of qarb than this node (" QARB_VERSION
 		"): first install the same release on all nodes\n");
-	demand(mock_run(step_main, (const char *const[]){ "step", "forget", "1", "0", NULL }) ==
+	demand(mock_run(step_main, (const char *const[]){ "step", "forget", "1", "0", nullptr }) ==
 	       COMMAND_USAGE);
 	demand(mock_run(step_main, (const char *const[]){ "step", "9.9.9", "forget", "1", "0",
-							  NULL }) == COMMAND_USAGE);
+							  nullptr }) == COMMAND_USAGE);
 	demand(said("this node has " QARB_VERSION) && mock->changes == 0);
 	/* Without ssh, the digest covers the release too, and not only the new file. */
 	demand(apply("--yes", "--no-ssh", "--token=5000") == 0);
@@ -183,12 +177,11 @@ static void nodes_of_different_releases_are_refused_in_one_line(void **state)
 }
 
 /* Each node asks for a reload, so two nodes hide a single one. */
-static void knet_gets_the_timers_of_the_token_even_if_one_node_is_left(void **state)
+static void knet_gets_the_timers_of_the_token_even_if_one_node_is_left(void **)
 {
 	const struct mock_node *n = &mock->node[0];
 	int changes;
 
-	(void)state;
 	begin(usual);
 	demand(apply("--yes", "--token=5000") == 0 && strcmp(n->knet, n->loaded) == 0);
 	changes = mock->changes;
@@ -203,9 +196,8 @@ static void knet_gets_the_timers_of_the_token_even_if_one_node_is_left(void **st
 
 #define PATIENT "--profile=fast-patient"
 
-static void fast_patient_is_refused_unless_every_node_meets_its_conditions(void **state)
+static void fast_patient_is_refused_unless_every_node_meets_its_conditions(void **)
 {
-	(void)state;
 	begin(FILE_OF("", PAIR, " two_node: 1\n"));
 	mock->one_path = true;
 	demand(setup("--yes", PATIENT, "witness:w1") == COMMAND_UNSAFE && mock->changes == 0);
@@ -228,7 +220,7 @@ static void fast_patient_is_refused_unless_every_node_meets_its_conditions(void 
 #define PRIMITIVE(id, ops) "<primitive id='" id "'><operations>" ops "</operations></primitive>"
 #define SHORT "<op name='monitor' timeout='10s'/>"
 
-static void the_plan_of_fast_patient_warns_of_short_operations(void **state)
+static void the_plan_of_fast_patient_warns_of_short_operations(void **)
 {
 	/* clang-format off */
 	static const char cib[] =
@@ -246,7 +238,6 @@ static void the_plan_of_fast_patient_warns_of_short_operations(void **state)
 		"</resources><op_defaults>" META("timeout", "15") "</op_defaults></configuration>";
 	/* clang-format on */
 
-	(void)state;
 	begin(usual);
 	mock->cib = cib;
 	demand(apply("--dry-run", PATIENT) == 0 && said("warning: resource db: "));
@@ -258,9 +249,8 @@ static void the_plan_of_fast_patient_warns_of_short_operations(void **state)
 	demand(apply("--dry-run", PATIENT) == 0 && !said("warning: resource"));
 }
 
-static void fast_patient_is_only_for_pairs(void **state)
+static void fast_patient_is_only_for_pairs(void **)
 {
-	(void)state;
 	begin(FILE_OF("", PAIR NODE(3), ""));
 	demand(setup("--yes", PATIENT, "witness:w1") == COMMAND_UNSAFE && mock->changes == 0);
 	begin(FILE_OF("", PAIR NODE(3), DEVICE_WITH("")));
@@ -269,9 +259,8 @@ static void fast_patient_is_only_for_pairs(void **state)
 					 "the node list has 3: choose fast or default\n");
 }
 
-static void setup_asks_the_running_votequorum(void **state)
+static void setup_asks_the_running_votequorum(void **)
 {
-	(void)state;
 	begin(FILE_OF("", PAIR, ""));
 	mock->node[1].started_with.auto_tie_breaker = true;
 	demand(setup("--yes", "witness:w1") == COMMAND_UNSAFE && mock->changes == 0);
@@ -286,9 +275,8 @@ static void setup_asks_the_running_votequorum(void **state)
 	demand(!said("node2: corosync keeps"));
 }
 
-static void setup_shows_the_errors_of_pacemaker_and_a_slow_line(void **state)
+static void setup_shows_the_errors_of_pacemaker_and_a_slow_line(void **)
 {
-	(void)state;
 	begin(FILE_OF("", PAIR, ""));
 	mock->ignores_quorum = true;
 	mock->node[0].line_us = 400000;
@@ -300,33 +288,30 @@ static void setup_shows_the_errors_of_pacemaker_and_a_slow_line(void **state)
 	demand(said("The times will follow that"));
 }
 
-static void setup_takes_an_algorithm(void **state)
+static void setup_takes_an_algorithm(void **)
 {
-	(void)state;
 	begin(FILE_OF("", PAIR, " device {\n  model: net\n  net {\n   host: q\n  }\n }\n"));
 	demand(setup("--algorithm=all", "witness:w1") == COMMAND_USAGE && said("lms or ffsplit"));
 	demand(setup("--algorithm=lms", "--undo") == COMMAND_USAGE);
 	demand(setup("--yes", "--algorithm=ffsplit", "witness:w1") == 0 && !said("became lms"));
-	demand(strstr(mock->node[1].loaded, "algorithm: ffsplit") != NULL);
-	demand(strstr(mock->node[1].loaded, "votes: 1") != NULL);
+	demand(strstr(mock->node[1].loaded, "algorithm: ffsplit") != nullptr);
+	demand(strstr(mock->node[1].loaded, "votes: 1") != nullptr);
 }
 
-static void only_proxmox_gets_a_note_about_blanks(void **state)
+static void only_proxmox_gets_a_note_about_blanks(void **)
 {
 	static const char text[] = FILE_OF(" config_version: 7\n", PAIR,
 					   " device {\n  model: net\n  heuristics {\n   mode: on\n "
 					   "  exec_a: /bin/a b\n  }\n }\n");
 
-	(void)state;
 	begin(text);
 	demand(setup("--dry-run", "witness:w1") == 0 && !said("Proxmox"));
 	mock_put(0, MOCK_PVE, text);
 	demand(setup("--dry-run", "witness:w1") == 0 && said("Proxmox"));
 }
 
-static void a_change_creates_no_harmful_setting(void **state)
+static void a_change_creates_no_harmful_setting(void **)
 {
-	(void)state;
 	begin(usual);
 	demand(set("watchdog=/dev/watchdog") == COMMAND_UNSAFE && said("every node is reset"));
 	demand(said("qarbctl set accept=watchdog-resets-all"));
@@ -340,19 +325,17 @@ static void a_change_creates_no_harmful_setting(void **state)
 	demand(setup("--yes", "witness:node2") == COMMAND_UNSAFE && said("a node of the cluster"));
 }
 
-static void a_harmful_setting_in_force_blocks_no_change(void **state)
+static void a_harmful_setting_in_force_blocks_no_change(void **)
 {
-	(void)state;
 	begin(FILE_OF("", PAIR, DEVICE_WITH("   on_loss: stop\n")));
 	demand(replace_the_witness() == 0 && said("warning: quorum.device.qarb.on_loss = stop"));
 	demand(set("watchdog=/dev/watchdog") == COMMAND_UNSAFE);
 	demand(set("on_loss=") == 0 && !said("warning: quorum.device.qarb.on_loss"));
-	demand(mock_run(undo_main, (const char *const[]){ "undo", "--yes", NULL }) == 0);
+	demand(mock_run(undo_main, (const char *const[]){ "undo", "--yes", nullptr }) == 0);
 }
 
-static void the_plan_warns_when_a_first_node_begins_to_fence_slower_ones(void **state)
+static void the_plan_warns_when_a_first_node_begins_to_fence_slower_ones(void **)
 {
-	(void)state;
 	begin(FILE_OF("", PAIR, " two_node: 1\n"));
 	demand(setup("--dry-run", "witness:w1") == 0 && said("dc-deadtime"));
 	begin(FILE_OF("", PAIR, " two_node: 1\n wait_for_all: 1\n"));
@@ -361,13 +344,12 @@ static void the_plan_warns_when_a_first_node_begins_to_fence_slower_ones(void **
 	demand(set("cold_start=any") == 0 && !said("dc-deadtime"));
 }
 
-static void an_arbiter_that_is_not_shared_is_named(void **state)
+static void an_arbiter_that_is_not_shared_is_named(void **)
 {
 	static const enum arbiter_failure failures[] = { FAILURE_NOT_INITIALISED,
 							 FAILURE_NOT_SHARED, FAILURE_OTHER_CLUSTER,
 							 FAILURE_NO_ANSWER };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(failures); i++) {
 		begin(usual);
 		mock->no_vote = true;
@@ -400,5 +382,5 @@ int main(void)
 		cmocka_unit_test(only_proxmox_gets_a_note_about_blanks),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

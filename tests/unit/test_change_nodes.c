@@ -16,8 +16,9 @@
 #define FFSPLIT(nodes) FILE_OF(nodes, "  votes: 1\n", "   algorithm: ffsplit\n")
 #define PAIR PLAIN(1) PLAIN(2)
 
-#define node(...) mock_run(node_main, (const char *const[]){ "node", "--yes", __VA_ARGS__, NULL })
-#define undo() mock_run(undo_main, (const char *const[]){ "undo", "--yes", NULL })
+#define node(...)                                                                                  \
+	mock_run(node_main, (const char *const[]){ "node", "--yes", __VA_ARGS__, nullptr })
+#define undo() mock_run(undo_main, (const char *const[]){ "undo", "--yes", nullptr })
 
 static const char pair[] = LMS(PAIR, "");
 static const char three[] = LMS(PAIR PLAIN(3), "");
@@ -48,12 +49,12 @@ static bool is_in_force(const char *text)
 	for (int n = 0; n < 2; n++)
 		if (!node_same(mock->node[n].loaded, text) ||
 		    !node_same(mock_text(n, CTL_CONFIG), text) ||
-		    mock_text(n, NODE_SAVED_NEW) != NULL)
+		    mock_text(n, NODE_SAVED_NEW) != nullptr)
 			return false;
-	return strstr(mock->log, "systemctl stop") == NULL;
+	return strstr(mock->log, "systemctl stop") == nullptr;
 }
 
-static void wrong_words_change_nothing(void **state)
+static void wrong_words_change_nothing(void **)
 {
 	static const struct {
 		const char *word[4];
@@ -77,7 +78,6 @@ static void wrong_words_change_nothing(void **state)
 		{ { "remove", "node9" }, COMMAND_DONE, "node9 is not in the node list" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		const char *const *word = rows[i].word;
 
@@ -87,9 +87,8 @@ static void wrong_words_change_nothing(void **state)
 	}
 }
 
-static void a_change_that_could_cost_quorum_or_data_is_refused(void **state)
+static void a_change_that_could_cost_quorum_or_data_is_refused(void **)
 {
-	(void)state;
 	begin(FFSPLIT(PAIR));
 	demand(node("add", "--votes=3", "node3") == COMMAND_UNSAFE && said("fewer votes"));
 	begin(pair);
@@ -108,9 +107,8 @@ static void a_change_that_could_cost_quorum_or_data_is_refused(void **state)
 	demand(node("add", "node3") == COMMAND_UNSAFE && said("--profile=default"));
 }
 
-static void the_votes_of_the_device_follow_the_nodes_without_a_pause(void **state)
+static void the_votes_of_the_device_follow_the_nodes_without_a_pause(void **)
 {
-	(void)state;
 	begin(pair);
 	demand(node("add", "--votes=3", "node3", "10.0.0.3") == 0 && is_in_force(unequal));
 	demand(said("on all members. Now copy /etc/corosync and /etc/qarb to node3"));
@@ -131,9 +129,8 @@ static void the_votes_of_the_device_follow_the_nodes_without_a_pause(void **stat
 
 #define TWO_LINKS(id) NODE(id, LINK(0, id) LINK(2, id))
 
-static void a_new_node_gets_the_links_that_the_others_have(void **state)
+static void a_new_node_gets_the_links_that_the_others_have(void **)
 {
-	(void)state;
 	begin(LMS(TWO_LINKS(1) TWO_LINKS(2), ""));
 	demand(node("add", "node3") == COMMAND_USAGE && said("there are 2"));
 	demand(node("add", "node3", "10.0.0.3", "10.0.0.3") == COMMAND_USAGE && said("twice"));
@@ -141,9 +138,8 @@ static void a_new_node_gets_the_links_that_the_others_have(void **state)
 	demand(is_in_force(LMS(TWO_LINKS(1) TWO_LINKS(2) TWO_LINKS(3), "")));
 }
 
-static void maintenance_mode_covers_a_reload_that_can_drop_quorum(void **state)
+static void maintenance_mode_covers_a_reload_that_can_drop_quorum(void **)
 {
-	(void)state;
 	begin(three);
 	demand(node("remove", "node3") == 0 && !said("aintenance mode"));
 	begin(unequal);
@@ -151,9 +147,8 @@ static void maintenance_mode_covers_a_reload_that_can_drop_quorum(void **state)
 	demand(said("Quorum can be lost for a moment") && !mock->maintenance);
 }
 
-static void a_fault_in_any_step_is_undone_or_finished(void **state)
+static void a_fault_in_any_step_is_undone_or_finished(void **)
 {
-	(void)state;
 	for (enum mock_fault fault = FAULT_FAIL; fault <= FAULT_KILL; fault++) {
 		for (int at = 1;; at += 3) {
 			begin(pair);
@@ -162,7 +157,7 @@ static void a_fault_in_any_step_is_undone_or_finished(void **state)
 			(void)node("add", "--votes=3", "node3", "10.0.0.3");
 			if (said("as it was before"))
 				demand(is_in_force(pair) && !mock->maintenance);
-			if (at % 2 == 0 && mock_text(0, NODE_SAVED_OLD) != NULL)
+			if (at % 2 == 0 && mock_text(0, NODE_SAVED_OLD) != nullptr)
 				demand(undo() == 0 && is_in_force(pair));
 			demand(node("add", "--votes=3", "node3", "10.0.0.3") == 0);
 			demand(node_same(mock->node[1].loaded, unequal) && !mock->maintenance);
@@ -183,5 +178,5 @@ int main(void)
 		cmocka_unit_test(a_fault_in_any_step_is_undone_or_finished),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -17,9 +17,9 @@
 	"  sync_timeout: 2250\n" device "  qarb {\n" arbiters "  }\n }\n}\n"
 
 #define arbiter(...)                                                                               \
-	mock_run(arbiter_main, (const char *const[]){ "arbiter", "--yes", __VA_ARGS__, NULL })
+	mock_run(arbiter_main, (const char *const[]){ "arbiter", "--yes", __VA_ARGS__, nullptr })
 #define replace() arbiter("replace", "--others-are-off", "witness:w1", "witness:w3")
-#define undo() mock_run(setup_main, (const char *const[]){ "setup", "--yes", "--undo", NULL })
+#define undo() mock_run(setup_main, (const char *const[]){ "setup", "--yes", "--undo", nullptr })
 
 static const char one_witness[] = FILE_WITH("   witness: w1\n");
 static const char three_witnesses[] = FILE_WITH(
@@ -33,20 +33,21 @@ static const char four_ffsplit[] = FILE_OF(TWO_MORE, "  votes: 1\n",
 
 static bool lists_node2(const char *path)
 {
-	return mock_text(0, path) != NULL && strcmp(mock_text(0, path), "2\n") == 0;
+	return mock_text(0, path) != nullptr && strcmp(mock_text(0, path), "2\n") == 0;
 }
 
 static bool has_usual_votes(void)
 {
-	return strstr(mock->node[0].loaded, "votes") == NULL && mock_text(0, PARKMARK) == NULL &&
+	return strstr(mock->node[0].loaded, "votes") == nullptr &&
+	       mock_text(0, PARKMARK) == nullptr &&
 	       strcmp(mock->node[0].loaded, mock_text(0, CTL_CONFIG)) == 0;
 }
 
 static bool is_done(void)
 {
-	return mock_votes(0) && strstr(mock->node[0].loaded, "w3") != NULL && has_usual_votes() &&
-	       !unfinished_exists() && lists_node2(OUTDATED) && mock->retired == (2U & ~dead) &&
-	       strcmp(mock_text(1, CTL_CONFIG), one_witness) == 0;
+	return mock_votes(0) && strstr(mock->node[0].loaded, "w3") != nullptr &&
+	       has_usual_votes() && !unfinished_exists() && lists_node2(OUTDATED) &&
+	       mock->retired == (2U & ~dead) && strcmp(mock_text(1, CTL_CONFIG), one_witness) == 0;
 }
 
 static bool is_as_before(void)
@@ -59,8 +60,8 @@ static bool is_as_before(void)
 static void judge(void)
 {
 	demand(mock_votes(0) || (mock_runs(0) && mock->node[0].decree));
-	demand(strstr(mock_text(0, CTL_CONFIG), "votes") == NULL);
-	if (mock_votes(0) && strstr(mock->node[0].loaded, "w3") != NULL)
+	demand(strstr(mock_text(0, CTL_CONFIG), "votes") == nullptr);
+	if (mock_votes(0) && strstr(mock->node[0].loaded, "w3") != nullptr)
 		demand(mock->retired == 2);
 }
 
@@ -74,9 +75,8 @@ static void let_node2_join(void)
 	mock->lost = false;
 }
 
-static void it_refuses_unless_the_node_is_declared_off_and_silent(void **state)
+static void it_refuses_unless_the_node_is_declared_off_and_silent(void **)
 {
-	(void)state;
 	begin(one_witness);
 	demand(arbiter("replace", "witness:w1", "witness:w3") == COMMAND_UNSAFE);
 	demand(said("give --others-are-off"));
@@ -112,9 +112,8 @@ static void try_each_change(enum mock_fault fault, bool go_back)
 	}
 }
 
-static void a_second_dead_node_need_not_be_waited_for(void **state)
+static void a_second_dead_node_need_not_be_waited_for(void **)
 {
-	(void)state;
 	begin(one_witness);
 	mock->lost = false;
 	mock->node[1].qarbd = true;
@@ -127,23 +126,20 @@ static void a_second_dead_node_need_not_be_waited_for(void **state)
 	demand(replace() == COMMAND_DONE);
 }
 
-static void a_failure_or_a_signal_brings_the_old_arbiter_back(void **state)
+static void a_failure_or_a_signal_brings_the_old_arbiter_back(void **)
 {
-	(void)state;
 	try_each_change(FAULT_FAIL, false);
 	try_each_change(FAULT_SIGNAL, false);
 }
 
-static void a_killed_change_keeps_quorum_and_can_be_finished_or_undone(void **state)
+static void a_killed_change_keeps_quorum_and_can_be_finished_or_undone(void **)
 {
-	(void)state;
 	try_each_change(FAULT_KILL, false);
 	try_each_change(FAULT_KILL, true);
 }
 
-static void a_decree_implies_that_the_others_are_off_and_outlasts_a_failure(void **state)
+static void a_decree_implies_that_the_others_are_off_and_outlasts_a_failure(void **)
 {
-	(void)state;
 	begin(one_witness);
 	mock->node[0].decree = true;
 	mock->no_vote = true;
@@ -158,9 +154,8 @@ static void kill_the_witness(void)
 	dead = 2;
 }
 
-static void an_arbiter_that_cannot_be_written_is_refused_before_the_first_step(void **state)
+static void an_arbiter_that_cannot_be_written_is_refused_before_the_first_step(void **)
 {
-	(void)state;
 	begin(one_witness);
 	mock->storage = STORAGE_READ_ONLY;
 	demand(replace() == COMMAND_UNSAFE && said("switch it off") && mock->changes == 0);
@@ -168,9 +163,8 @@ static void an_arbiter_that_cannot_be_written_is_refused_before_the_first_step(v
 	demand(replace() == COMMAND_DONE && is_done() && said("cannot be reached"));
 }
 
-static void the_plan_warns_if_the_old_arbiters_could_still_vote(void **state)
+static void the_plan_warns_if_the_old_arbiters_could_still_vote(void **)
 {
-	(void)state;
 	begin(one_witness);
 	meanwhile = kill_the_witness;
 	demand(replace() == COMMAND_FAILED && said("the plan does not hold") && is_as_before());
@@ -192,9 +186,8 @@ static void the_plan_warns_if_the_old_arbiters_could_still_vote(void **state)
 	demand(said("cannot be reached") && said("cost all nodes the vote"));
 }
 
-static void proxmox_gets_the_file_when_the_votes_are_returned(void **state)
+static void proxmox_gets_the_file_when_the_votes_are_returned(void **)
 {
-	(void)state;
 	begin(one_witness);
 	mock_put(0, MOCK_PVE, one_witness);
 	demand(replace() == COMMAND_DONE && has_usual_votes());
@@ -202,9 +195,8 @@ static void proxmox_gets_the_file_when_the_votes_are_returned(void **state)
 	demand(strstr(mock->log, MOCK_PVE) > strstr(mock->log, "rm -f " PARKMARK));
 }
 
-static void sync_brings_the_node_up_to_date_and_never_spreads_the_old_file(void **state)
+static void sync_brings_the_node_up_to_date_and_never_spreads_the_old_file(void **)
 {
-	(void)state;
 	begin(one_witness);
 	demand(replace() == COMMAND_DONE);
 	demand(arbiter("sync") == COMMAND_FAILED && said("ssh fails") && is_done());
@@ -221,7 +213,7 @@ static void sync_brings_the_node_up_to_date_and_never_spreads_the_old_file(void 
 	demand(is_done());
 	demand(arbiter("sync") == COMMAND_DONE && said("node2 is up to date, and has the vote"));
 	demand(strcmp(mock->node[1].loaded, mock->node[0].loaded) == 0 && mock_votes(1));
-	demand(mock_text(1, CREDENTIALS_DIR "/w3.psk") != NULL && !lists_node2(OUTDATED));
+	demand(mock_text(1, CREDENTIALS_DIR "/w3.psk") != nullptr && !lists_node2(OUTDATED));
 	demand(arbiter("sync") == COMMAND_DONE && said("Nothing to do"));
 }
 
@@ -256,27 +248,25 @@ static void begin_with_both(void)
 	mock->node[1].qarbd = true;
 }
 
-static void a_node_that_has_dropped_out_closes_the_way_back(void **state)
+static void a_node_that_has_dropped_out_closes_the_way_back(void **)
 {
-	(void)state;
 	kill_after(begin_with_both, "node2: systemctl unmask");
 	mock->lost = true;
 	mock->node[1].qarbd = false;
 	mock->no_vote = true;
 	for (int run = 0; run < 2; run++) {
 		demand(replace() == COMMAND_FAILED && !said("as it was before"));
-		demand(strstr(mock->node[0].loaded, "w3") != NULL && mock->retired == 2);
+		demand(strstr(mock->node[0].loaded, "w3") != nullptr && mock->retired == 2);
 		demand(undo() == COMMAND_UNSAFE);
 	}
 	mock->no_vote = false;
 	demand(replace() == COMMAND_DONE && lists_node2(OUTDATED));
 }
 
-static void a_node_that_returns_cannot_undo_what_the_others_have_finished(void **state)
+static void a_node_that_returns_cannot_undo_what_the_others_have_finished(void **)
 {
 	int changes, code;
 
-	(void)state;
 	kill_after(begin_with_both, "node2: systemctl unmask");
 	mock->lost = true;
 	mock->node[1].qarbd = false;
@@ -290,9 +280,8 @@ static void a_node_that_returns_cannot_undo_what_the_others_have_finished(void *
 	demand(mock->changes == changes && arbiter("sync") == COMMAND_DONE);
 }
 
-static void it_warns_of_missing_nodes_that_have_quorum_by_themselves(void **state)
+static void it_warns_of_missing_nodes_that_have_quorum_by_themselves(void **)
 {
-	(void)state;
 	begin(four_lms);
 	demand(replace() == COMMAND_DONE && !said("quorum by themselves"));
 	begin(four_ffsplit);
@@ -309,9 +298,8 @@ static void begin_with_dead_witness(void)
 	kill_the_witness();
 }
 
-static void the_plan_of_an_undo_warns_of_a_dead_arbiter(void **state)
+static void the_plan_of_an_undo_warns_of_a_dead_arbiter(void **)
 {
-	(void)state;
 	kill_after(begin_with_dead_witness, "rm -f " PARKMARK);
 	demand(undo() == COMMAND_DONE && said("Left out: node2") && said("can lose quorum"));
 }
@@ -336,9 +324,8 @@ static void begin_with_a_node_that_will_die(void)
 	mock->no_vote = mock->no_quorum = true;
 }
 
-static void without_quorum_the_way_back_does_not_wait_for_a_dead_arbiter(void **state)
+static void without_quorum_the_way_back_does_not_wait_for_a_dead_arbiter(void **)
 {
-	(void)state;
 	begin_with_a_node_that_will_die();
 	demand(replace() == COMMAND_FAILED && said("node2 has dropped out"));
 	demand(said("[undo 3/") && mock->slept_ms < TASK_SPARE_MS);
@@ -347,9 +334,8 @@ static void without_quorum_the_way_back_does_not_wait_for_a_dead_arbiter(void **
 	demand(replace() == COMMAND_DONE && mock_votes(0));
 }
 
-static void the_way_back_waits_if_that_can_save_the_services(void **state)
+static void the_way_back_waits_if_that_can_save_the_services(void **)
 {
-	(void)state;
 	begin_with_a_node_that_will_die();
 	meanwhile = revive_the_witness;
 	demand(replace() == COMMAND_FAILED && mock->slept_ms >= TASK_SPARE_MS);
@@ -358,9 +344,8 @@ static void the_way_back_waits_if_that_can_save_the_services(void **state)
 	demand(replace() == COMMAND_FAILED && mock->slept_ms >= TASK_SPARE_MS);
 }
 
-static void an_undo_that_brings_no_vote_back_has_failed(void **state)
+static void an_undo_that_brings_no_vote_back_has_failed(void **)
 {
-	(void)state;
 	kill_after(begin_with_both, "systemctl start qarbd");
 	mock->no_vote = true;
 	demand(undo() == COMMAND_FAILED && said("not all nodes have the vote"));
@@ -373,9 +358,8 @@ static void begin_with_two_of_four(void)
 	revive_the_witness();
 }
 
-static void each_member_has_the_decree_while_it_is_parked_and_none_afterwards(void **state)
+static void each_member_has_the_decree_while_it_is_parked_and_none_afterwards(void **)
 {
-	(void)state;
 	kill_after(begin_with_two_of_four, "corosync-cfgtool");
 	for (int n = 0; n < 2; n++)
 		demand(mock->node[n].qarbd && mock->node[n].parked && mock->node[n].decree);
@@ -384,9 +368,8 @@ static void each_member_has_the_decree_while_it_is_parked_and_none_afterwards(vo
 		demand(mock_votes(n) && !mock->node[n].decree);
 }
 
-static void a_node_without_quorum_gets_it_only_from_the_new_arbiter(void **state)
+static void a_node_without_quorum_gets_it_only_from_the_new_arbiter(void **)
 {
-	(void)state;
 	plant(FAULT_KILL, begin_with_dead_witness, "corosync-cfgtool");
 	mock->no_quorum = true;
 	demand(replace() != COMMAND_DONE && mock->node[0].parked && !mock->node[0].decree);
@@ -395,9 +378,8 @@ static void a_node_without_quorum_gets_it_only_from_the_new_arbiter(void **state
 	       said("no quorum until the change is done"));
 }
 
-static void maintenance_mode_covers_what_the_decree_cannot(void **state)
+static void maintenance_mode_covers_what_the_decree_cannot(void **)
 {
-	(void)state;
 	begin(FILE_WITH("   outage_ms: 0\n   witness: w1\n"));
 	demand(replace() == COMMAND_DONE && said("can lose quorum") && said("maintenance mode on"));
 	begin(FILE_OF(TWO_MORE, "", "   evict_cut_off: on\n   witness: w1\n"));
@@ -406,18 +388,16 @@ static void maintenance_mode_covers_what_the_decree_cannot(void **state)
 	demand(replace() == COMMAND_DONE && said("maintenance mode on") && !mock->maintenance);
 }
 
-static void a_change_of_all_nodes_empties_the_list(void **state)
+static void a_change_of_all_nodes_empties_the_list(void **)
 {
-	(void)state;
 	begin_with_both();
 	mock_put(0, OUTDATED, "2\n");
 	demand(arbiter("replace", "witness:w1", "witness:w3") == COMMAND_DONE);
 	demand(!lists_node2(OUTDATED));
 }
 
-static void a_silent_arbiter_delays_no_check_and_the_plan_says_when_the_vote_ends(void **state)
+static void a_silent_arbiter_delays_no_check_and_the_plan_says_when_the_vote_ends(void **)
 {
-	(void)state;
 	begin(one_witness);
 	demand(replace() == COMMAND_DONE && said("services keep running") && !said("runs out"));
 	begin_with_dead_witness();
@@ -433,9 +413,8 @@ static void a_silent_arbiter_delays_no_check_and_the_plan_says_when_the_vote_end
 	demand(mock->retired == 2);
 }
 
-static void swapped_arbiters_are_an_error_and_a_second_run_is_not(void **state)
+static void swapped_arbiters_are_an_error_and_a_second_run_is_not(void **)
 {
-	(void)state;
 	begin_with_both();
 	demand(arbiter("replace", "witness:w3", "witness:w1") == COMMAND_FAILED);
 	demand(said("the order is OLD NEW") && mock->changes == 0);
@@ -443,18 +422,16 @@ static void swapped_arbiters_are_an_error_and_a_second_run_is_not(void **state)
 		demand(arbiter("replace", "witness:w1", "witness:w3") == COMMAND_DONE);
 }
 
-static void a_node_that_is_off_but_still_in_the_ring_is_no_fault_of_the_login(void **state)
+static void a_node_that_is_off_but_still_in_the_ring_is_no_fault_of_the_login(void **)
 {
-	(void)state;
 	begin(one_witness);
 	mock->leaves_after = 10;
 	demand(replace() == COMMAND_FAILED && said("node2 has just left") && mock->changes == 0);
 	demand(!said("make ssh work") && replace() == COMMAND_DONE);
 }
 
-static void the_last_line_is_true_if_corosync_hangs(void **state)
+static void the_last_line_is_true_if_corosync_hangs(void **)
 {
-	(void)state;
 	begin_with_both();
 	mock->corosync_hangs = true;
 	demand(replace() == COMMAND_FAILED && said("nothing was changed") && mock->changes == 0);
@@ -464,9 +441,8 @@ static void the_last_line_is_true_if_corosync_hangs(void **state)
 }
 
 /* corosync.conf stays the same. */
-static void a_node_misses_the_key_of_a_reinstalled_witness(void **state)
+static void a_node_misses_the_key_of_a_reinstalled_witness(void **)
 {
-	(void)state;
 	begin(one_witness);
 	mock->node[0].qarbd = false;
 	demand(arbiter("replace", "--others-are-off", "witness:w1", "witness:w1") == COMMAND_DONE);
@@ -507,5 +483,5 @@ int main(void)
 		cmocka_unit_test(a_node_misses_the_key_of_a_reinstalled_witness),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

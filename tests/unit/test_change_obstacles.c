@@ -6,7 +6,7 @@
 #include "qarbctl/change/change.h"
 
 #define run(command, ...)                                                                          \
-	mock_run(command##_main, (const char *const[]){ #command, __VA_ARGS__, NULL })
+	mock_run(command##_main, (const char *const[]){ #command, __VA_ARGS__, nullptr })
 #define move() run(setup, "--yes", "witness:w1")
 #define SECOND "nodelist.node.1."
 
@@ -18,14 +18,14 @@ static const char pair[] =
 	" device {\n  votes: 1\n  model: net\n"
 	"  net {\n   host: qnetd\n   algorithm: ffsplit\n  }\n }\n}\n";
 
-/* On both nodes, without a reload.  in: value, NULL to remove the key. */
+/* On both nodes, without a reload.  in: value, nullptr to remove the key. */
 static void edit(const char *key, const char *value)
 {
 	static struct conf f;
 
 	for (int n = 0; n < 2; n++) {
 		conf_begin(&f, mock_text(n, CTL_CONFIG));
-		if (value != NULL)
+		if (value != nullptr)
 			conf_set(&f, key, value);
 		else
 			conf_remove(&f, key);
@@ -40,7 +40,7 @@ static bool qdevice_is_back(void)
 
 		if (!n->qdevice || n->qarbd || n->masked)
 			return false;
-		if (!mock_has_qnetd(i) || mock_text(i, NODE_SAVED_OLD) != NULL)
+		if (!mock_has_qnetd(i) || mock_text(i, NODE_SAVED_OLD) != nullptr)
 			return false;
 	}
 	return true;
@@ -51,9 +51,8 @@ static bool move_is_refused(const char *why)
 	return move() != 0 && said(why) && mock->changes == 0;
 }
 
-static void an_edit_that_a_reload_rejects_is_refused(void **state)
+static void an_edit_that_a_reload_rejects_is_refused(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	edit(SECOND "ring1_addr", "fd00::9");
 	demand(move_is_refused("ring1_addr of node 2"));
@@ -70,23 +69,21 @@ static void an_edit_that_a_reload_rejects_is_refused(void **state)
 	demand(move_is_refused("corosync uses 10.0.0.2"));
 }
 
-static void an_edit_that_cuts_a_member_off_is_refused(void **state)
+static void an_edit_that_cuts_a_member_off_is_refused(void **)
 {
-	(void)state;
 	mock_reset(pair);
-	edit(SECOND "ring1_addr", NULL);
-	edit(SECOND "ring0_addr", NULL);
+	edit(SECOND "ring1_addr", nullptr);
+	edit(SECOND "ring0_addr", nullptr);
 	edit(SECOND "ring2_addr", "10.0.2.2");
 	demand(move_is_refused("would cut node 2 off"));
 }
 
-static void the_plan_names_other_edits(void **state)
+static void the_plan_names_other_edits(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	mock->cmap = "quorum.device.timeout (u32) = 1000\nquorum.cancel_wait_for_all (u8) = 0\n";
 	demand(run(setup, "--yes") == 0 && !said("not loaded"));
-	edit("totem.token", NULL);
+	edit("totem.token", nullptr);
 	edit(SECOND "ring1_addr", "fd00:0::2");
 	demand(move() == 0 && said(SECOND "ring1_addr, totem.token. The reload"));
 	mock->cmap = DEVICE "sync_timeout (u32) = 30000\n" DEVICE "timeout (u32) = 9000\n";
@@ -94,9 +91,8 @@ static void the_plan_names_other_edits(void **state)
 	demand(run(remove, "--yes") == 0 && said("totem.join. The reload"));
 }
 
-static void a_takeover_goes_by_what_corosync_has_loaded(void **state)
+static void a_takeover_goes_by_what_corosync_has_loaded(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	edit("totem.token", "9000");
 	demand(run(setup, "--yes") == 0 && said("totem.token"));
@@ -105,9 +101,8 @@ static void a_takeover_goes_by_what_corosync_has_loaded(void **state)
 	demand(run(setup, "--yes") == COMMAND_FAILED && said("cfgtool -R") && mock->changes == 0);
 }
 
-static void a_rejected_reload_does_not_keep_the_old_device_off(void **state)
+static void a_rejected_reload_does_not_keep_the_old_device_off(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	mock->node[0].fails = "corosync-cfgtool -R";
 	demand(move() == COMMAND_FAILED && said("as it was before") && qdevice_is_back());
@@ -115,7 +110,7 @@ static void a_rejected_reload_does_not_keep_the_old_device_off(void **state)
 	edit(DEVICE "heuristics.mode", "on");
 	edit(DEVICE "heuristics.exec_a", "/bin/a");
 	demand(move() == COMMAND_FAILED && qdevice_is_back());
-	demand(strstr(mock->log, "-s " DEVICE "heuristics.mode str on") != NULL);
+	demand(strstr(mock->log, "-s " DEVICE "heuristics.mode str on") != nullptr);
 	mock->cmap = "quorum.device.qarb.witness (str) = w1\n";
 	demand(move() == COMMAND_FAILED && said("is unfinished") && !mock->node[0].qdevice);
 }
@@ -127,31 +122,29 @@ static void strand_at(const char *command)
 	demand(run(setup, "--yes") == 0 && run(remove, "--yes") == 0);
 	mock->node[1].fails = command;
 	demand(move() == COMMAND_FAILED && said("is unfinished"));
-	mock->node[1].fails = NULL;
+	mock->node[1].fails = nullptr;
 }
 
-static void undo_finds_an_unfinished_change_after_an_edit(void **state)
+static void undo_finds_an_unfinished_change_after_an_edit(void **)
 {
 	static const char *const commands[] = { "systemctl unmask", "systemctl enable qarbd" };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(commands); i++) {
 		strand_at(commands[i]);
 		edit("totem.join", "60");
 		demand((i == 0 ? run(undo, "--yes") : run(setup, "--undo", "--yes")) == 0);
-		demand(qdevice_is_back() && strstr(mock->node[1].loaded, "join: 60") != NULL);
+		demand(qdevice_is_back() && strstr(mock->node[1].loaded, "join: 60") != nullptr);
 	}
 	strand_at("systemctl enable qarbd");
 	edit(QARB "witness", "w2");
 	demand(run(undo, "--yes") == COMMAND_UNSAFE && said(NODE_SAVED_OLD));
 }
 
-static void each_write_is_tried_first(void **state)
+static void each_write_is_tried_first(void **)
 {
 	static const char *const paths[] = { CTL_CONFIG,  "/etc/systemd", UNIT_DROPIN,
 					     "/etc/qarb", NODE_SAVED,	  "/var/lib/qarb/history" };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(paths); i++) {
 		mock_reset(pair);
 		mock->node[1].frozen = paths[i];
@@ -161,9 +154,8 @@ static void each_write_is_tried_first(void **state)
 	demand(run(setup, "--yes") == 0);
 }
 
-static void the_undo_skips_a_file_that_was_never_written(void **state)
+static void the_undo_skips_a_file_that_was_never_written(void **)
 {
-	(void)state;
 	for (int i = 0; i < 4; i++) {
 		mock_reset(pair);
 		mock_put(i % 2, CREDENTIALS_DIR "/w1.psk", "wrong");
@@ -173,17 +165,15 @@ static void the_undo_skips_a_file_that_was_never_written(void **state)
 	}
 }
 
-static void the_undo_starts_the_old_device_wherever_it_can(void **state)
+static void the_undo_starts_the_old_device_wherever_it_can(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	mock->node[0].fails = "systemctl unmask";
 	demand(move() == COMMAND_FAILED && said("is unfinished") && mock->node[1].qdevice);
 }
 
-static void a_device_that_is_started_again_ends_a_move(void **state)
+static void a_device_that_is_started_again_ends_a_move(void **)
 {
-	(void)state;
 	for (int late = 0; late < 2; late++) {
 		mock_reset(pair);
 		mock->node[1].revives_at = late ? "corosync-cfgtool -R" : "systemctl mask";
@@ -192,11 +182,10 @@ static void a_device_that_is_started_again_ends_a_move(void **state)
 	}
 }
 
-static void with_a_qnetd_such_a_device_is_stopped_again(void **state)
+static void with_a_qnetd_such_a_device_is_stopped_again(void **)
 {
 	static const char *const commands[] = { "systemctl mask", "rm -f " UNIT_DROPIN };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(commands); i++) {
 		mock_reset(pair);
 		mock->node[1].revives_at = commands[i];
@@ -205,18 +194,16 @@ static void with_a_qnetd_such_a_device_is_stopped_again(void **state)
 	}
 }
 
-static void the_last_line_asks_for_the_old_vote(void **state)
+static void the_last_line_asks_for_the_old_vote(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	mock->no_vote = mock->qnetd_refuses = true;
 	demand(run(setup, "--yes") == COMMAND_FAILED && !said("as it was before"));
 	demand(said("corosync-qdevice does not vote on all nodes"));
 }
 
-static void each_line_names_what_is_done(void **state)
+static void each_line_names_what_is_done(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	mock_put(1, UNIT_WHOLE, "");
 	demand(move_is_refused("is in the way") && !said("gateway"));
@@ -224,7 +211,7 @@ static void each_line_names_what_is_done(void **state)
 	mock->node[1].fails = "systemctl start qarbd";
 	demand(run(setup, "--yes") == COMMAND_FAILED && said("[undo 3/4] Stop qarbd"));
 	demand(said("failed: one line; another line\n"));
-	mock->node[1].fails = NULL;
+	mock->node[1].fails = nullptr;
 	demand(run(setup, "--yes") == 0);
 	mock->no_qnetd = mock->qnetd_refuses = true;
 	demand(run(remove, "--yes") == 0 && !said("wait for its vote") && !said("keys"));
@@ -248,5 +235,5 @@ int main(void)
 		cmocka_unit_test(each_line_names_what_is_done),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

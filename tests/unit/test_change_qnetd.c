@@ -18,8 +18,8 @@
 				 "algorithm: ffsplit\n tie_breaker: " tie "\n }\n }\n")
 
 #define run(command, ...)                                                                          \
-	mock_run(command##_main, (const char *const[]){ #command, __VA_ARGS__, NULL })
-#define loaded(text) (strstr(mock->node[1].loaded, text) != NULL)
+	mock_run(command##_main, (const char *const[]){ #command, __VA_ARGS__, nullptr })
+#define loaded(text) (strstr(mock->node[1].loaded, text) != nullptr)
 
 static const char pair[] = FILE_OF(NODE(1) NODE(2), NET);
 static const char two_node[] = FILE_OF(NODE(1) NODE(2), " two_node: 1\n");
@@ -44,8 +44,8 @@ static bool program_is(bool qarbd)
 		const struct mock_node *n = &mock->node[i];
 
 		if (!mock_has_qnetd(i) || n->qarbd != qarbd || n->qdevice == qarbd || n->masked ||
-		    n->enabled != qarbd || (strstr(mock_unit(i), "Wants=") != NULL) != qarbd ||
-		    mock_text(i, NODE_SAVED_OLD) != NULL)
+		    n->enabled != qarbd || (strstr(mock_unit(i), "Wants=") != nullptr) != qarbd ||
+		    mock_text(i, NODE_SAVED_OLD) != nullptr)
 			return false;
 	}
 	return true;
@@ -53,28 +53,26 @@ static bool program_is(bool qarbd)
 
 static bool file_is_untouched(void)
 {
-	return strstr(mock->log, CTL_CONFIG) == NULL && strstr(mock->log, "cfgtool") == NULL;
+	return strstr(mock->log, CTL_CONFIG) == nullptr && strstr(mock->log, "cfgtool") == nullptr;
 }
 
-static void setup_and_remove_leave_the_file_alone(void **state)
+static void setup_and_remove_leave_the_file_alone(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	demand(run(setup, "--yes") == 0 && program_is(true));
 	demand(!said("gateway"));
 	demand(run(setup, "--yes") == 0 && said("Nothing to do"));
 	demand(run(remove, "--yes") == 0 && program_is(false) && !said("cost:"));
-	demand(strstr(mock->log, "node2: corosync-cmapctl -d quorum.device.timeout") != NULL);
-	demand(mock_text(0, UNIT_DROPIN) == NULL && mock_text(1, UNIT_DROPIN) == NULL);
+	demand(strstr(mock->log, "node2: corosync-cmapctl -d quorum.device.timeout") != nullptr);
+	demand(mock_text(0, UNIT_DROPIN) == nullptr && mock_text(1, UNIT_DROPIN) == nullptr);
 	demand(run(remove, "--yes") == 0 && said("Nothing to do"));
 	demand(run(undo, "--yes") == 0 && program_is(true));
 	demand(run(remove, "--yes") == 0 && run(setup, "--yes") == 0);
 	demand(run(undo, "--yes") == 0 && program_is(false) && file_is_untouched());
 }
 
-static void what_cannot_be_taken_over_is_refused(void **state)
+static void what_cannot_be_taken_over_is_refused(void **)
 {
-	(void)state;
 	mock_reset(FILE_OF(NODE(1) NODE(2) NODE(3), NET));
 	demand(run(setup, "--yes") == COMMAND_FAILED && said("'qarbctl setup witness:HOST'"));
 	mock_reset(two_node);
@@ -93,18 +91,16 @@ static void what_cannot_be_taken_over_is_refused(void **state)
 	demand(run(setup, "--yes") == COMMAND_UNSAFE && mock->changes == 0);
 }
 
-static void without_a_vote_corosync_qdevice_returns(void **state)
+static void without_a_vote_corosync_qdevice_returns(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	mock->no_vote = true;
 	demand(run(setup, "--yes") == COMMAND_FAILED && said("as it was before"));
 	demand(program_is(false) && file_is_untouched());
 }
 
-static void set_adds_a_section_that_remove_takes_away(void **state)
+static void set_adds_a_section_that_remove_takes_away(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	demand(run(setup, "--yes") == 0);
 	demand(run(set, "--yes", "workload=auto", "gateway=auto") == 0 &&
@@ -120,9 +116,8 @@ static void set_adds_a_section_that_remove_takes_away(void **state)
 	demand(node_same(mock->node[1].loaded, pair) && program_is(false));
 }
 
-static void the_pair_moves_on_to_a_witness_and_back(void **state)
+static void the_pair_moves_on_to_a_witness_and_back(void **)
 {
-	(void)state;
 	for (int package = 0; package < 2; package++) {
 		mock_reset(pair);
 		for (int n = 0; n < 2 && package; n++)
@@ -136,15 +131,15 @@ static void the_pair_moves_on_to_a_witness_and_back(void **state)
 	}
 }
 
-static void the_commands_work_beside_the_package(void **state)
+static void the_commands_work_beside_the_package(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	install_package(0);
 	demand(run(setup, "--yes") == 0 && program_is(true));
-	demand(mock_text(0, UNIT_DROPIN) == NULL && mock_text(1, UNIT_DROPIN) != NULL);
+	demand(mock_text(0, UNIT_DROPIN) == nullptr && mock_text(1, UNIT_DROPIN) != nullptr);
 	demand(run(remove, "--yes") == 0 && program_is(false));
-	demand(run(setup, "--yes") == 0 && program_is(true) && mock_text(0, UNIT_DROPIN) == NULL);
+	demand(run(setup, "--yes") == 0 && program_is(true) &&
+	       mock_text(0, UNIT_DROPIN) == nullptr);
 	demand(file_is_untouched());
 	demand(run(remove, "--yes", "--no-device") == 0 && loaded("two_node: 1") &&
 	       !loaded("model"));
@@ -153,7 +148,7 @@ static void the_commands_work_beside_the_package(void **state)
 /* in: back, whether an unfinished change is then taken back instead of finished. */
 static void try_faults(bool in, enum mock_fault fault, bool back)
 {
-	static const char *const argv[] = { "command", "--yes", NULL };
+	static const char *const argv[] = { "command", "--yes", nullptr };
 	int (*command)(int, char **) = in ? setup_main : remove_main;
 	static struct mock start;
 	int stride = mock_stride(5);
@@ -179,9 +174,8 @@ static void try_faults(bool in, enum mock_fault fault, bool back)
 	}
 }
 
-static void both_ways_survive_a_fault_at_any_point(void **state)
+static void both_ways_survive_a_fault_at_any_point(void **)
 {
-	(void)state;
 	for (enum mock_fault fault = FAULT_FAIL; fault <= FAULT_NODE_LOST; fault++) {
 		for (int back = 0; back < 2; back++) {
 			try_faults(true, fault, back);
@@ -190,51 +184,49 @@ static void both_ways_survive_a_fault_at_any_point(void **state)
 	}
 }
 
-static void the_model_suits_the_tool(void **state)
+static void the_model_suits_the_tool(void **)
 {
 	static const struct {
 		const char *file, *program, *hosts;
-		const char *host; /* of the section net; NULL: the model is qarb */
+		const char *host; /* of the section net; nullptr: the model is qarb */
 	} cases[] = {
-		{ two_node, "/usr/sbin/pcs", "{}", NULL },
-		{ two_node, "/usr/bin/none", NULL, NULL },
-		{ two_node, "/usr/sbin/crm", "{}", NULL },
-		{ two_node, "/usr/sbin/crm", NULL, "host: localhost" },
-		{ pair, "/usr/sbin/crm", NULL, "host: localhost" },
-		{ pair, "/usr/sbin/pcs", "{ \"qnetd2\": {} }", NULL },
+		{ two_node, "/usr/sbin/pcs", "{}", nullptr },
+		{ two_node, "/usr/bin/none", nullptr, nullptr },
+		{ two_node, "/usr/sbin/crm", "{}", nullptr },
+		{ two_node, "/usr/sbin/crm", nullptr, "host: localhost" },
+		{ pair, "/usr/sbin/crm", nullptr, "host: localhost" },
+		{ pair, "/usr/sbin/pcs", "{ \"qnetd2\": {} }", nullptr },
 		{ pair, "/usr/sbin/pcs", "{ \"qnetd\": {} }", "host: qnetd" },
-		{ pair, "/usr/bin/none", NULL, "host: qnetd" },
+		{ pair, "/usr/bin/none", nullptr, "host: qnetd" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		mock_reset(cases[i].file);
 		put_everywhere(cases[i].program, "");
-		if (cases[i].hosts != NULL)
+		if (cases[i].hosts != nullptr)
 			put_everywhere(MODEL_PCS_HOSTS, cases[i].hosts);
 		demand(run(setup, "--yes", "witness:w1") == 0 && loaded("witness: w1"));
-		if (cases[i].host == NULL)
+		if (cases[i].host == nullptr)
 			demand(loaded("model: qarb") && !loaded("net {"));
 		else
 			demand(loaded("model: net") && loaded(cases[i].host) &&
 			       loaded("tie_breaker: qarb") && loaded("\n   algorithm: ffsplit") &&
-			       loaded("votes: 1") && mock_text(1, UNIT_WHOLE) != NULL);
+			       loaded("votes: 1") && mock_text(1, UNIT_WHOLE) != nullptr);
 		demand(run(set, "--yes", "algorithm=lms") == 0 && !loaded("ffsplit"));
-		demand(run(set, "--yes", "witness=") == COMMAND_UNSAFE || cases[i].host == NULL);
+		demand(run(set, "--yes", "witness=") == COMMAND_UNSAFE || cases[i].host == nullptr);
 		demand(run(remove, "--yes") == 0 && node_same(mock->node[1].loaded, cases[i].file));
 	}
 }
 
-static void a_copy_of_the_unit_is_found_before_any_change(void **state)
+static void a_copy_of_the_unit_is_found_before_any_change(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	mock_put(1, UNIT_WHOLE, "ExecStart=/usr/sbin/corosync-qdevice -f -d");
 	demand(run(setup, "--yes", "witness:w1") == COMMAND_FAILED && said("is in the way"));
 	demand(file_is_untouched() && !unfinished_exists());
 }
 
-static void a_file_without_ids_stays_without(void **state)
+static void a_file_without_ids_stays_without(void **)
 {
 	/* These addresses give the ids of the mock nodes. */
 	static const char file[] =
@@ -242,16 +234,14 @@ static void a_file_without_ids_stays_without(void **state)
 		" node {\n  ring0_addr: 0.0.0.1\n }\n node {\n  ring0_addr: 0.0.0.2\n }\n"
 		"}\nquorum {\n provider: corosync_votequorum\n" NET "}\n";
 
-	(void)state;
 	mock_reset(file);
 	demand(run(setup, "--yes") == 0 && program_is(true));
 	demand(run(setup, "--yes", "witness:w1") == 0 && !loaded("nodeid"));
 	demand(run(remove, "--yes") == 0 && node_same(mock->node[1].loaded, file));
 }
 
-static void a_new_check_that_cannot_pass_is_refused(void **state)
+static void a_new_check_that_cannot_pass_is_refused(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	demand(run(setup, "--yes") == 0);
 	mock->changes = 0;
@@ -268,9 +258,8 @@ static void a_new_check_that_cannot_pass_is_refused(void **state)
 	demand(run(set, "--yes", "workload=off") == 0 && said("check a fails here: timed out"));
 }
 
-static void a_shorter_token_is_rehearsed(void **state)
+static void a_shorter_token_is_rehearsed(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	mock->node[0].router_answers = mock->node[1].router_answers = true;
 	mock->node[1].check_ms = 990;
@@ -279,9 +268,8 @@ static void a_shorter_token_is_rehearsed(void **state)
 	demand(said("check gateway does not end within") && !loaded("token"));
 }
 
-static void a_check_that_outlasts_a_split_gets_a_warning(void **state)
+static void a_check_that_outlasts_a_split_gets_a_warning(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	mock->node[1].check_ms = 40000;
 	demand(run(setup, "--yes") == 0);
@@ -290,18 +278,16 @@ static void a_check_that_outlasts_a_split_gets_a_warning(void **state)
 	demand(said("warning: 10.0.0.2: check a takes 40000 ms, but a split waits only"));
 }
 
-static void a_reload_that_would_bring_no_vote_is_refused(void **state)
+static void a_reload_that_would_bring_no_vote_is_refused(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	demand(run(setup, "--yes") == 0);
 	mock->no_qnetd = mock->vote_not_cast = true;
 	demand(run(set, "--yes", "workload=off") == COMMAND_FAILED && file_is_untouched());
 }
 
-static void remove_needs_no_qnetd_but_keeps_a_vote_that_works(void **state)
+static void remove_needs_no_qnetd_but_keeps_a_vote_that_works(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	demand(run(setup, "--yes") == 0);
 	mock->changes = 0;
@@ -312,9 +298,8 @@ static void remove_needs_no_qnetd_but_keeps_a_vote_that_works(void **state)
 	demand(run(remove, "--yes") == 0 && program_is(false) && said("waits for the qnetd"));
 }
 
-static void without_peer_and_qnetd_remove_takes_no_quorum_away(void **state)
+static void without_peer_and_qnetd_remove_takes_no_quorum_away(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	install_package(0);
 	install_package(1);
@@ -328,9 +313,8 @@ static void without_peer_and_qnetd_remove_takes_no_quorum_away(void **state)
 	demand(mock->node[0].qdevice && !mock->node[0].qarbd && !mock->node[0].enabled);
 }
 
-static void the_plan_has_the_gains_and_costs_of_this_cluster(void **state)
+static void the_plan_has_the_gains_and_costs_of_this_cluster(void **)
 {
-	(void)state;
 	mock_reset(pair);
 	demand(run(setup, "-yv") == 0 && said("gain: a failover begins within about 6.6 s"));
 	demand(!said("older data"));
@@ -345,7 +329,7 @@ static void the_plan_has_the_gains_and_costs_of_this_cluster(void **state)
 	demand(!said("#early-failover"));
 }
 
-static void a_chosen_tie_breaker_stands_with_every_arbiter(void **state)
+static void a_chosen_tie_breaker_stands_with_every_arbiter(void **)
 {
 	static const struct {
 		const char *text;
@@ -357,7 +341,6 @@ static void a_chosen_tie_breaker_stands_with_every_arbiter(void **state)
 		{ pair, false },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(files); i++) {
 		mock_reset(files[i].text);
 		demand(run(setup, "-n") == 0 && said("tie_breaker decides") == files[i].is_chosen);
@@ -371,9 +354,8 @@ static void a_chosen_tie_breaker_stands_with_every_arbiter(void **state)
 	demand(run(setup, "--yes", "witness:w1") == 0 && loaded("workload: auto"));
 }
 
-static void a_heuristic_must_fit_into_its_converted_time(void **state)
+static void a_heuristic_must_fit_into_its_converted_time(void **)
 {
-	(void)state;
 	mock_reset(FILE_OF(NODE(1) NODE(2),
 			   " device {\n votes: 1\n model: net\n sync_timeout: 2250\n"
 			   " net {\n host: qnetd\n }\n"
@@ -408,5 +390,5 @@ int main(void)
 		cmocka_unit_test(a_heuristic_must_fit_into_its_converted_time),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -5,7 +5,7 @@
 
 static bool has(const char *text)
 {
-	return strstr(mock->node[1].loaded, text) != NULL;
+	return strstr(mock->node[1].loaded, text) != nullptr;
 }
 
 static bool rests(void)
@@ -18,9 +18,8 @@ static bool has_no_trace_of_rest(void)
 	return !has("rest_ms") && !has("seqno_unchanged_const");
 }
 
-static void rest_comes_and_goes_with_the_witness(void **state)
+static void rest_comes_and_goes_with_the_witness(void **)
 {
-	(void)state;
 	begin(two_node);
 	demand(run(setup, "-yv", "witness:w3") == 0 && rests());
 	demand(said("note: rest_ms: 12000 is chosen"));
@@ -34,9 +33,8 @@ static void rest_comes_and_goes_with_the_witness(void **state)
 	demand(run(undo, "--yes") == 0 && has_no_trace_of_rest());
 }
 
-static void an_existing_cluster_rests_only_when_asked_to(void **state)
+static void an_existing_cluster_rests_only_when_asked_to(void **)
 {
-	(void)state;
 	begin(one_witness);
 	demand(run(setup, "--yes", "witness:w3") == 0 && has_no_trace_of_rest());
 	demand(run(set, "--yes", "rest_ms=12000") == 0 && rests());
@@ -45,9 +43,8 @@ static void an_existing_cluster_rests_only_when_asked_to(void **state)
 	demand(run(remove, "--yes") == 0 && has_no_trace_of_rest());
 }
 
-static void rest_is_left_out_where_it_would_cost_something(void **state)
+static void rest_is_left_out_where_it_would_cost_something(void **)
 {
-	(void)state;
 	begin(two_node);
 	demand(run(setup, "--yes", "--profile=fast-patient", "witness:w3") == 0);
 	demand(has_no_trace_of_rest());
@@ -59,9 +56,8 @@ static void rest_is_left_out_where_it_would_cost_something(void **state)
 	demand(run(setup, "--yes", "witness:w3") == 0 && has_no_trace_of_rest());
 }
 
-static void the_administrators_setting_of_totem_stays(void **state)
+static void the_administrators_setting_of_totem_stays(void **)
 {
-	(void)state;
 	begin("totem {\n seqno_unchanged_const: 17\n}\n" FILE_OF(PAIR, TWO_NODE));
 	demand(run(setup, "--yes", "witness:w3") == 0 && rests() && has("const: 17"));
 	demand(run(set, "--yes", "rest_ms=") == 0 && has("const: 17"));
@@ -76,5 +72,5 @@ int main(void)
 		cmocka_unit_test(the_administrators_setting_of_totem_stays),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -7,8 +7,8 @@
 	" node {\n  ring0_addr: 10.0.0." #id "\n  name: node" #id "\n  nodeid: " #id "\n }\n"
 
 #define setup(...)                                                                                 \
-	mock_run(setup_main, (const char *const[]){ "setup", "--yes", __VA_ARGS__, NULL })
-#define said(text) (strstr(mock_output, text) != NULL)
+	mock_run(setup_main, (const char *const[]){ "setup", "--yes", __VA_ARGS__, nullptr })
+#define said(text) (strstr(mock_output, text) != nullptr)
 #define demand(condition)                                                                          \
 	do {                                                                                       \
 		if (!(condition))                                                                  \
@@ -30,7 +30,7 @@ static bool ended_with(const char *text)
 {
 	const char *found = strstr(mock_output, text);
 
-	return found != NULL && strcmp(strchr(found, '\n'), "\n") == 0;
+	return found != nullptr && strcmp(strchr(found, '\n'), "\n") == 0;
 }
 
 static bool is_done(void)
@@ -38,11 +38,10 @@ static bool is_done(void)
 	return mock_votes(0) && mock_votes(1) && ended_with("vote: YES on all nodes");
 }
 
-static void a_forced_command_is_never_taken_for_qarbctl(void **state)
+static void a_forced_command_is_never_taken_for_qarbctl(void **)
 {
 	static const int codes[] = { 0, 1, COMMAND_USAGE, COMMAND_UNSAFE, 127, 142 };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(codes); i++) {
 		begin();
 		mock->forced_output = "Log in as admin, not as root.\n";
@@ -55,9 +54,8 @@ static void a_forced_command_is_never_taken_for_qarbctl(void **state)
 	}
 }
 
-static void a_forced_command_that_speaks_like_qarbctl_is_no_other_release(void **state)
+static void a_forced_command_that_speaks_like_qarbctl_is_no_other_release(void **)
 {
-	(void)state;
 	begin();
 	mock->forced_output = "qarbctl: not allowed for this key\n";
 	mock->forced_code = COMMAND_USAGE;
@@ -65,9 +63,8 @@ static void a_forced_command_that_speaks_like_qarbctl_is_no_other_release(void *
 	demand(said("node2: not allowed for this key") && !said("release"));
 }
 
-static void the_answer_to_another_task_or_from_another_node_does_not_count(void **state)
+static void the_answer_to_another_task_or_from_another_node_does_not_count(void **)
 {
-	(void)state;
 	begin();
 	mock->forced_output = "qarbctl-step-ends: identify 1 succeeded\n";
 	demand(setup("witness:w1") == COMMAND_FAILED && said("does not run"));
@@ -75,11 +72,10 @@ static void the_answer_to_another_task_or_from_another_node_does_not_count(void 
 	demand(setup("witness:w1") == COMMAND_FAILED && mock->changes == 0);
 }
 
-static void a_chatty_shell_disturbs_nothing(void **state)
+static void a_chatty_shell_disturbs_nothing(void **)
 {
 	static const char *const texts[] = { "Welcome: 42\n", "Welcome", "\033]0;Welcome\a" };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(texts); i++) {
 		begin();
 		mock->chatter = texts[i];
@@ -90,17 +86,15 @@ static void a_chatty_shell_disturbs_nothing(void **state)
 }
 
 /* Each takes five round trips. They are for two checks, the rehearsal, and the node's own key. */
-static void a_node_logs_in_four_times_at_each_witness(void **state)
+static void a_node_logs_in_four_times_at_each_witness(void **)
 {
-	(void)state;
 	begin();
 	demand(setup("witness:w1", "witness:w2", "witness:w3") == 0);
 	assert_int_equal(mock->node[1].logins, 3 * 4);
 }
 
-static void another_user_logs_in_and_uses_sudo(void **state)
+static void another_user_logs_in_and_uses_sudo(void **)
 {
-	(void)state;
 	begin();
 	mock->ssh_user = "admin";
 	demand(setup("witness:w1") == COMMAND_FAILED &&
@@ -115,19 +109,17 @@ static void another_user_logs_in_and_uses_sudo(void **state)
 	demand(setup("--ssh-user=root", "witness:w3") == 0 && is_done());
 }
 
-static void a_wrong_user_is_refused(void **state)
+static void a_wrong_user_is_refused(void **)
 {
 	static const char *const options[] = { "--ssh-user=", "--ssh-user=-x", "--ssh-user=a b" };
 
-	(void)state;
 	begin();
 	for (size_t i = 0; i < ARRAY_SIZE(options); i++)
 		demand(setup(options[i], "witness:w1") == COMMAND_USAGE && mock->ssh_calls == 0);
 }
 
-static void after_a_failed_login_it_waits_only_if_the_other_commands_can_come(void **state)
+static void after_a_failed_login_it_waits_only_if_the_other_commands_can_come(void **)
 {
-	(void)state;
 	begin();
 	mock->ssh_user = "admin";
 	demand(setup("witness:w1") == COMMAND_FAILED && mock->digest == 0 && mock->changes == 0);
@@ -147,11 +139,10 @@ static int count_calls(void)
 	return mock->ssh_calls;
 }
 
-static void a_member_is_not_given_up_after_one_failed_call(void **state)
+static void a_member_is_not_given_up_after_one_failed_call(void **)
 {
 	int calls = count_calls();
 
-	(void)state;
 	for (int at = 2; at <= calls; at++) {
 		begin();
 		mock->ssh_fails_from = at;
@@ -160,11 +151,10 @@ static void a_member_is_not_given_up_after_one_failed_call(void **state)
 	}
 }
 
-static void the_last_line_tells_a_dead_node_from_a_failed_login(void **state)
+static void the_last_line_tells_a_dead_node_from_a_failed_login(void **)
 {
 	int calls = count_calls();
 
-	(void)state;
 	for (int at = 2; at <= calls; at++) {
 		begin();
 		mock->ssh_fails_from = at;
@@ -182,11 +172,10 @@ static void the_last_line_tells_a_dead_node_from_a_failed_login(void **state)
 	demand(ended_with("unfinished: node2 has dropped out. When all nodes are members"));
 }
 
-static void the_last_line_blames_no_node_for_a_failed_step(void **state)
+static void the_last_line_blames_no_node_for_a_failed_step(void **)
 {
 	int changes;
 
-	(void)state;
 	(void)count_calls();
 	changes = mock->changes;
 	begin();
@@ -196,18 +185,16 @@ static void the_last_line_blames_no_node_for_a_failed_step(void **state)
 	demand(ended_with("unfinished: the saved files could not be put away. When the cause"));
 }
 
-static void the_last_line_of_an_undo_says_if_the_vote_is_missing(void **state)
+static void the_last_line_of_an_undo_says_if_the_vote_is_missing(void **)
 {
-	(void)state;
 	(void)count_calls();
 	mock->no_vote = true;
 	demand(setup("witness:w3") == COMMAND_FAILED && said("[undo 1/"));
 	demand(ended_with("failed: the settings are as they were before, but not all nodes"));
 }
 
-static void nobody_waits_for_a_node_without_qarbctl(void **state)
+static void nobody_waits_for_a_node_without_qarbctl(void **)
 {
-	(void)state;
 	begin();
 	mock->terminal = true;
 	mock->forced_output = "bash: line 1: qarbctl: command not found\n";
@@ -237,5 +224,5 @@ int main(void)
 		cmocka_unit_test(nobody_waits_for_a_node_without_qarbctl),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -7,7 +7,7 @@
 #include "fixture_demand.h"
 #include "qarbctl/change/change.h"
 
-#define run(command) mock_run(command##_main, (const char *const[]){ #command, "--yes", NULL })
+#define run(command) mock_run(command##_main, (const char *const[]){ #command, "--yes", nullptr })
 
 static const char *directory;
 
@@ -38,7 +38,7 @@ static void begin(const char *stored)
 	mock_reset(read_stored("corosync.conf"));
 	put_everywhere(CREDENTIALS_DIR "/ar.psk", "key");
 	assert_int_equal(glob(text_make("%s/{change/*,history/*.*,history/*/*}", directory),
-			      GLOB_BRACE, NULL, &records),
+			      GLOB_BRACE, nullptr, &records),
 			 0);
 	for (size_t i = 0; i < records.gl_pathc; i++) {
 		const char *name = records.gl_pathv[i] + strlen(directory) + 1;
@@ -76,33 +76,29 @@ static void undo_and_remove(enum node_device original)
 	assert_cluster_has("after-remove.conf", original);
 }
 
-static void a_pair_with_a_witness_returns_to_two_node(void **state)
+static void a_pair_with_a_witness_returns_to_two_node(void **)
 {
-	(void)state;
 	begin("tests/golden/stored/0.4.0/from-two-node");
 	put_everywhere(UNIT_WHOLE, "Wants=qarbd.service");
 	undo_and_remove(NODE_NO_DEVICE);
 }
 
-static void a_pair_with_a_witness_returns_to_its_qnetd(void **state)
+static void a_pair_with_a_witness_returns_to_its_qnetd(void **)
 {
-	(void)state;
 	begin("tests/golden/stored/0.4.0/from-qnetd");
 	take_over();
 	undo_and_remove(NODE_QDEVICE);
 }
 
-static void a_pair_that_kept_its_qnetd_returns_to_corosync_qdevice(void **state)
+static void a_pair_that_kept_its_qnetd_returns_to_corosync_qdevice(void **)
 {
-	(void)state;
 	begin("tests/golden/stored/0.4.0/with-qnetd");
 	take_over();
 	undo_and_remove(NODE_QDEVICE);
 }
 
-static void an_unfinished_setup_is_undone(void **state)
+static void an_unfinished_setup_is_undone(void **)
 {
-	(void)state;
 	begin("tests/golden/stored/0.4.0/unfinished");
 	demand(run(undo) == 0);
 	assert_cluster_has("after-undo.conf", NODE_NO_DEVICE);
@@ -117,5 +113,5 @@ int main(void)
 		cmocka_unit_test(an_unfinished_setup_is_undone),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -13,23 +13,23 @@ static int change_times(int argc, char **argv)
 	return change_apply(&(struct change_options){ .yes = true }, &f);
 }
 
-static void new_times_need_only_a_reload(void **state)
+static void new_times_need_only_a_reload(void **)
 {
-	(void)state;
 	begin(one_witness);
-	demand(mock_run(change_times, (const char *const[]){ "timing", NULL }) == 0);
-	demand(strstr(mock->node[1].loaded, "timeout: 1000") != NULL);
-	demand(strstr(mock->log, "systemctl") == NULL && strstr(mock->log, "witness") == NULL);
+	demand(mock_run(change_times, (const char *const[]){ "timing", nullptr }) == 0);
+	demand(strstr(mock->node[1].loaded, "timeout: 1000") != nullptr);
+	demand(strstr(mock->log, "systemctl") == nullptr &&
+	       strstr(mock->log, "witness") == nullptr);
 }
 
 #define apply(profile)                                                                             \
-	mock_run(timing_main, (const char *const[]){ "timing", "--apply", "--yes", profile, NULL })
+	mock_run(timing_main,                                                                      \
+		 (const char *const[]){ "timing", "--apply", "--yes", profile, nullptr })
 
-static void a_profile_replaces_the_keys_of_the_one_before(void **state)
+static void a_profile_replaces_the_keys_of_the_one_before(void **)
 {
 	const char *loaded;
 
-	(void)state;
 	begin(two_node);
 	loaded = mock->node[1].loaded;
 	demand(setup("--yes", "--profile=fast-patient", "witness:w1") == 0 &&
@@ -39,7 +39,7 @@ static void a_profile_replaces_the_keys_of_the_one_before(void **state)
 	demand(strstr(loaded, "end_consensus: on\n") && strstr(loaded, "dead_ms: 1500\n"));
 	demand(said("--name transition-delay") && !strstr(mock->log, "transition-delay"));
 	demand(apply("--profile=fast-patient") == 0 && said("Nothing to do"));
-	demand(apply(NULL) == 0 && said("Nothing to do"));
+	demand(apply(nullptr) == 0 && said("Nothing to do"));
 	mock->log[0] = 0;
 	demand(apply("--profile=default") == 0 && !strstr(mock->log, "systemctl"));
 	demand(strstr(loaded, "token: 3000\n") && strstr(loaded, "dead_ms: 2250\n"));
@@ -54,21 +54,19 @@ static uint64_t ms_between_reloads(void)
 }
 
 /* For a fifth of the old token, totem may discard the joins that a lost link calls for. */
-static void knet_gets_new_timers_only_after_totem_has_adapted(void **state)
+static void knet_gets_new_timers_only_after_totem_has_adapted(void **)
 {
-	(void)state;
 	begin(one_witness);
 	for (int i = 0; i < 2; i++) {
 		mock->reloads = 0;
 		demand(apply("--token=30000") == 0 && ms_between_reloads() < 1000);
 		demand(apply("--token=1000") == 0 && ms_between_reloads() > 6000);
-		demand(strstr(mock->node[1].knet, "token: 1000\n") != NULL);
+		demand(strstr(mock->node[1].knet, "token: 1000\n") != nullptr);
 	}
 }
 
-static void end_consensus_is_refused_if_a_timeout_stands_in_for_fencing(void **state)
+static void end_consensus_is_refused_if_a_timeout_stands_in_for_fencing(void **)
 {
-	(void)state;
 	begin(one_witness);
 	mock->fences_by_timeout = true;
 	demand(apply("--profile=fast-patient") != 0 && said("stonith-watchdog-timeout"));
@@ -79,24 +77,22 @@ static void end_consensus_is_refused_if_a_timeout_stands_in_for_fencing(void **s
 	demand(apply("--profile=fast-patient") == 0);
 }
 
-static void a_longer_timeout_of_the_watchdog_needs_a_restart(void **state)
+static void a_longer_timeout_of_the_watchdog_needs_a_restart(void **)
 {
-	(void)state;
 	begin(QARB_WITH("   witness: w1\n   watchdog: /dev/watchdog7\n"));
 	demand(apply("--profile=fast") == 0 && !strstr(mock->log, "systemctl"));
 	demand(apply("--profile=cloud") == 0 && strstr(mock->log, "stop qarbd"));
 }
 
 /* A watchdog with nowayout would reset the node. */
-static void the_undo_of_new_times_keeps_qarbd_running(void **state)
+static void the_undo_of_new_times_keeps_qarbd_running(void **)
 {
-	(void)state;
 	begin(one_witness);
 	mock->fault = FAULT_KILL;
 	mock->fault_at = 10;
-	demand(mock_run(change_times, (const char *const[]){ "timing", NULL }) == 128 + SIGKILL);
+	demand(mock_run(change_times, (const char *const[]){ "timing", nullptr }) == 128 + SIGKILL);
 	demand(setup("--yes", "--undo") == 0 && is_as_before(one_witness));
-	demand(said("undone") && strstr(mock->log, "systemctl") == NULL);
+	demand(said("undone") && strstr(mock->log, "systemctl") == nullptr);
 }
 
 int main(void)
@@ -110,5 +106,5 @@ int main(void)
 		cmocka_unit_test(the_undo_of_new_times_keeps_qarbd_running),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -172,18 +172,16 @@ static const struct planted {
 	{ TOTEM, "frob", 1, "qarbctl: ", "line" },
 };
 
-static void a_good_configuration_gives_no_line_but_that(void **state)
+static void a_good_configuration_gives_no_line_but_that(void **)
 {
-	(void)state;
 	plant(TOTEM, "");
 	assert_int_equal(check(), 0);
 	assert_string_equal(out, "configuration good: 2 nodes, 1 arbiter\n");
 	assert_string_equal(err, "");
 }
 
-static void each_planted_fault_has_its_one_line(void **state)
+static void each_planted_fault_has_its_one_line(void **)
 {
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(planted); i++) {
 		const struct planted *p = &planted[i];
 		const char *line = err;
@@ -192,7 +190,7 @@ static void each_planted_fault_has_its_one_line(void **state)
 		plant(p->place, p->text);
 		status = check();
 		if (p->status == 0)
-			line = strchr(out, '\n') == NULL ? out : strchr(out, '\n') + 1;
+			line = strchr(out, '\n') == nullptr ? out : strchr(out, '\n') + 1;
 		if (status != p->status || lines_of(line) != 1 ||
 		    lines_of(out) + lines_of(err) != (p->status == 0 ? 2u : 1u) ||
 		    strncmp(line, p->begin, strlen(p->begin)) != 0 || !strstr(line, p->words))
@@ -202,26 +200,23 @@ static void each_planted_fault_has_its_one_line(void **state)
 	assert_true(ARRAY_SIZE(planted) >= 30);
 }
 
-static void without_evictions_names_are_not_missed(void **state)
+static void without_evictions_names_are_not_missed(void **)
 {
-	(void)state;
 	plant(NODES, NAMED(1, "") NAMED(2, "") "}\nquorum {\n device {\n  qarb {\n   evict: off\n"
 					       "  }\n }\n");
 	assert_int_equal(check(), 0);
 	assert_int_equal(lines_of(out), 1);
 }
 
-static void other_transports_take_large_node_ids(void **state)
+static void other_transports_take_large_node_ids(void **)
 {
-	(void)state;
 	plant(NODES, NODE(1, "") NODE(65536, "") "}\ntotem {\n transport: udpu\n");
 	assert_int_equal(check(), 0);
 	assert_int_equal(lines_of(out), 1);
 }
 
-static void a_tie_breaker_of_one_node_is_for_two(void **state)
+static void a_tie_breaker_of_one_node_is_for_two(void **)
 {
-	(void)state;
 	plant(NODES, NODE(1, "") NODE(2, "") NODE(7, "") "}\nquorum {\n device {\n  qarb {\n"
 							 "   tie_breaker: 2\n  }\n }\n");
 	assert_int_equal(check(), 0);
@@ -229,7 +224,7 @@ static void a_tie_breaker_of_one_node_is_for_two(void **state)
 	assert_int_equal(lines_of(out), 2);
 }
 
-static void a_witness_on_a_node_of_the_cluster_is_warned_of(void **state)
+static void a_witness_on_a_node_of_the_cluster_is_warned_of(void **)
 {
 	static const struct {
 		const char *witness;
@@ -245,7 +240,6 @@ static void a_witness_on_a_node_of_the_cluster_is_warned_of(void **state)
 		{ "n2.example.com", false },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		char witness[64];
 
@@ -255,17 +249,17 @@ static void a_witness_on_a_node_of_the_cluster_is_warned_of(void **state)
 				       NAMED(2, "name: n2.example.org\n  ring0_addr: 192.0.2.2"));
 		assert_int_equal(check(), 0);
 		if (lines_of(out) != (table[i].warned ? 2u : 1u) ||
-		    (strstr(out, ": this is a node of the cluster, ") != NULL) != table[i].warned)
+		    (strstr(out, ": this is a node of the cluster, ") != nullptr) !=
+			    table[i].warned)
 			fail_msg("'%s':\n%s", table[i].witness, out);
 	}
 }
 
-static void wrong_words_are_explained_in_one_line(void **state)
+static void wrong_words_are_explained_in_one_line(void **)
 {
-	(void)state;
-	refused(call(check_main, "check", "--frob", NULL), 2, "'--frob'");
-	refused(call(check_main, "check", "file", NULL), 2, "'file'");
-	refused(call(check_main, "check", "--config", "/nonexistent", NULL), 1, "/nonexistent");
+	refused(call(check_main, "check", "--frob", nullptr), 2, "'--frob'");
+	refused(call(check_main, "check", "file", nullptr), 2, "'file'");
+	refused(call(check_main, "check", "--config", "/nonexistent", nullptr), 1, "/nonexistent");
 }
 
 int main(void)

@@ -5,7 +5,7 @@
 
 static char path[BLKDEV_PATH_SIZE];
 
-static void a_label_that_no_disk_has_is_named(void **state)
+static void a_label_that_no_disk_has_is_named(void **)
 {
 	static const struct config c = {
 		.policy.arbiter_count = 2,
@@ -14,7 +14,6 @@ static void a_label_that_no_disk_has_is_named(void **state)
 	};
 	struct config_problems found = { .count = 0 };
 
-	(void)state;
 	config_warn_labels(&c, &found);
 	assert_int_equal(found.count, 1);
 	assert_non_null(strstr(found.line[0],
@@ -22,9 +21,8 @@ static void a_label_that_no_disk_has_is_named(void **state)
 			       "on-no-disk; 'qarbctl disk init --label on-no-disk "));
 }
 
-static void an_unstable_device_name_is_warned_of(void **state)
+static void an_unstable_device_name_is_warned_of(void **)
 {
-	(void)state;
 	plant(SAN1, "device: /dev/sd0");
 	assert_int_equal(check(), 0);
 	assert_non_null(strstr(out, "san1.device = /dev/sd0: this name may refer to another disk"));
@@ -32,12 +30,11 @@ static void an_unstable_device_name_is_warned_of(void **state)
 	assert_int_equal(lines_of(out), 3);
 }
 
-static void one_disk_by_two_paths_is_warned_of(void **state)
+static void one_disk_by_two_paths_is_warned_of(void **)
 {
 	char text[2 * BLKDEV_PATH_SIZE];
 	char directory[BLKDEV_PATH_SIZE];
 
-	(void)state;
 	assert_true(fixture_file("disk", 4096, path));
 	fixture_path(".", directory);
 	(void)snprintf(
@@ -54,7 +51,7 @@ static void one_disk_by_two_paths_is_warned_of(void **state)
 	assert_null(strstr(out, "the same disk"));
 }
 
-static void the_watchdog_of_sbd_outlasts_sync_timeout(void **state)
+static void the_watchdog_of_sbd_outlasts_sync_timeout(void **)
 {
 	static const struct {
 		const char *text;
@@ -67,7 +64,6 @@ static void the_watchdog_of_sbd_outlasts_sync_timeout(void **state)
 		{ "SBD_DEVICE=''\n SBD_WATCHDOG_TIMEOUT=4\n", true },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		int status;
 
@@ -75,20 +71,20 @@ static void the_watchdog_of_sbd_outlasts_sync_timeout(void **state)
 		assert_true(fixture_put(path, table[i].text, strlen(table[i].text), 0));
 		plant(DEVICE, "sync_timeout: 4000\n  timeout: 450\n }\n}\n"
 			      "totem {\n token: 6000\n}\nquorum {\n device {");
-		status = call(check_main, "check", "--sbd", path, "--config", conf, NULL);
+		status = call(check_main, "check", "--sbd", path, "--config", conf, nullptr);
 		if (table[i].too_short)
 			refused(status, 1, "must be above 4000 ms (quorum.device.sync_timeout)");
 		else if (status != 0 || lines_of(out) != 1)
 			fail_msg("'%s':\n%s%s", table[i].text, out, err);
 	}
 	refused(call(check_main, "check", "--sbd", "/nonexistent", "--config", "/nonexistent",
-		     NULL),
+		     nullptr),
 		1, "/nonexistent");
-	assert_int_equal(call(check_main, "check", "--sbd", "/", "--config", conf, NULL), 1);
+	assert_int_equal(call(check_main, "check", "--sbd", "/", "--config", conf, nullptr), 1);
 	assert_non_null(strstr(err, "/: cannot be read"));
 }
 
-static void end_consensus_is_refused_if_sbd_has_no_disk(void **state)
+static void end_consensus_is_refused_if_sbd_has_no_disk(void **)
 {
 	static const struct {
 		const char *key, *sbd;
@@ -101,32 +97,30 @@ static void end_consensus_is_refused_if_sbd_has_no_disk(void **state)
 		{ "end_consensus: off", "SBD_PACEMAKER=yes\n", 0 },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		int status;
 
 		assert_true(fixture_file("disk", 0, path));
 		assert_true(fixture_put(path, table[i].sbd, strlen(table[i].sbd), 0));
 		plant(QARB, table[i].key);
-		status = call(check_main, "check", "--sbd", path, "--config", conf, NULL);
+		status = call(check_main, "check", "--sbd", path, "--config", conf, nullptr);
 		assert_int_equal(status, table[i].status);
 		if (status != 0)
 			refused(status, 1,
 				"end_consensus = on: must be off, because sbd has no disk");
 	}
 	plant(QARB, "end_consensus: on");
-	assert_int_equal(call(check_main, "check", "--sbd", "/", "--config", conf, NULL), 1);
+	assert_int_equal(call(check_main, "check", "--sbd", "/", "--config", conf, nullptr), 1);
 	assert_non_null(strstr(err, "/: cannot be read"));
 }
 
 /* As `sbd create` writes it: the time is at byte 16, in the network's byte order. */
-static void the_time_in_the_header_of_sbds_disk_counts(void **state)
+static void the_time_in_the_header_of_sbds_disk_counts(void **)
 {
 	static const char header[] = "SBD_SBD_\x02\xff\0\0\0\0\x02\0\0\0\0\x04";
 	char device[BLKDEV_PATH_SIZE];
 	char text[BLKDEV_PATH_SIZE + 64];
 
-	(void)state;
 	assert_true(fixture_file("sbd", 4096, device));
 	assert_true(fixture_put(device, header, sizeof(header), 0));
 	(void)snprintf(text, sizeof(text), "SBD_DEVICE=\"%s\"\nSBD_WATCHDOG_TIMEOUT=60\n", device);
@@ -134,7 +128,7 @@ static void the_time_in_the_header_of_sbds_disk_counts(void **state)
 	assert_true(fixture_put(path, text, strlen(text), 0));
 	plant(DEVICE, "sync_timeout: 4000\n  timeout: 450\n }\n}\n"
 		      "totem {\n token: 6000\n}\nquorum {\n device {");
-	assert_int_equal(call(check_main, "check", "--sbd", path, "--config", conf, NULL), 0);
+	assert_int_equal(call(check_main, "check", "--sbd", path, "--config", conf, nullptr), 0);
 	assert_non_null(strstr(out, "its watchdog timeout is 4 s but must be above 4000 ms"));
 	assert_int_equal(lines_of(out), 2);
 	(void)unlink(device);
@@ -152,14 +146,13 @@ static int check_beside_sbd(const char *device, const char *devices_before, uint
 	(void)snprintf(text, sizeof(text), "SBD_DEVICE=\"%s%s\"\n", devices_before, device);
 	assert_true(fixture_file("disk", 0, path));
 	assert_true(fixture_put(path, text, strlen(text), 0));
-	return call(check_main, "check", "--sbd", path, "--config", conf, NULL);
+	return call(check_main, "check", "--sbd", path, "--config", conf, nullptr);
 }
 
-static void end_consensus_needs_a_msgwait_that_outlasts_a_stale_quorum(void **state)
+static void end_consensus_needs_a_msgwait_that_outlasts_a_stale_quorum(void **)
 {
 	char device[BLKDEV_PATH_SIZE];
 
-	(void)state;
 	write_sections("token: 1000\n consensus: 20000", "timeout: 750\n sync_timeout: 1500",
 		       "disk: " A_FILE "\n dead_ms: 1500\n end_consensus: on", GOOD_NODES);
 	assert_true(fixture_file("sbd", 4096, device));
@@ -174,17 +167,15 @@ static void end_consensus_needs_a_msgwait_that_outlasts_a_stale_quorum(void **st
 	(void)unlink(device);
 }
 
-static int restore_corosync(void **state)
+static int restore_corosync(void **)
 {
-	(void)state;
 	user = 0;
 	put_corosync("", 0);
 	return 0;
 }
 
-static void a_corosync_that_was_not_asked_is_reported(void **state)
+static void a_corosync_that_was_not_asked_is_reported(void **)
 {
-	(void)state;
 	plant(TOTEM, "");
 	put_corosync("", 8);
 	user = 1000;
@@ -198,9 +189,8 @@ static void a_corosync_that_was_not_asked_is_reported(void **state)
 	assert_non_null(strstr(out, "was skipped, because corosync was not found: "));
 }
 
-static void what_corosync_does_not_start_with_is_not_good(void **state)
+static void what_corosync_does_not_start_with_is_not_good(void **)
 {
-	(void)state;
 	plant(TOTEM, "");
 	put_corosync("", 0);
 	assert_int_equal(check(), 0);
@@ -221,14 +211,13 @@ static void what_corosync_does_not_start_with_is_not_good(void **state)
 }
 
 /* `check -c <(ssh node cat /etc/corosync/corosync.conf)`: corosync must read it, too. */
-static void a_pipe_is_checked_like_a_file(void **state)
+static void a_pipe_is_checked_like_a_file(void **)
 {
 	static const char faulty[] = "quorum {\n";
 	char fifo[BLKDEV_PATH_SIZE], text[2048];
 	size_t size;
 	FILE *f;
 
-	(void)state;
 	plant(TOTEM, "");
 	f = fopen(conf, "re");
 	assert_non_null(f);
@@ -246,18 +235,17 @@ static void a_pipe_is_checked_like_a_file(void **state)
 		assert_int_equal(close(ends[1]), 0);
 		(void)snprintf(fifo, sizeof(fifo), "/dev/fd/%d", ends[0]);
 		if (bad)
-			refused(call(check_main, "check", "--config", fifo, NULL), 1, fifo);
+			refused(call(check_main, "check", "--config", fifo, nullptr), 1, fifo);
 		else
-			assert_int_equal(call(check_main, "check", "--config", fifo, NULL), 0);
+			assert_int_equal(call(check_main, "check", "--config", fifo, nullptr), 0);
 		assert_int_equal(close(ends[0]), 0);
 	}
 }
 
-static void credentials_that_all_may_read_are_warned_of(void **state)
+static void credentials_that_all_may_read_are_warned_of(void **)
 {
 	struct config_problems found = { .count = 0 };
 
-	(void)state;
 	assert_true(fixture_file("disk", 0, path));
 	assert_int_equal(chmod(path, 0600), 0);
 	config_warn_secrets(path, &found);
@@ -267,17 +255,16 @@ static void credentials_that_all_may_read_are_warned_of(void **state)
 	assert_int_equal(found.count, 1);
 }
 
-static void with_a_qnetd_sbd_must_outlast_the_sync_timeout_of_the_file(void **state)
+static void with_a_qnetd_sbd_must_outlast_the_sync_timeout_of_the_file(void **)
 {
 	static const char sbd[] = "SBD_WATCHDOG_TIMEOUT=20\n";
 
-	(void)state;
 	assert_true(fixture_file("disk", 0, path));
 	assert_true(fixture_put(path, sbd, strlen(sbd), 0));
 	write_conf("totem {\n cluster_name: demo\n}\nnodelist {\n" GOOD_NODES "}\n"
 		   "quorum {\n provider: corosync_votequorum\n device {\n  model: net\n"
 		   "  votes: 1\n  sync_timeout: 30000\n  net {\n   host: q\n  }\n }\n}\n");
-	refused(call(check_main, "check", "--sbd", path, "--config", conf, NULL), 1,
+	refused(call(check_main, "check", "--sbd", path, "--config", conf, nullptr), 1,
 		"must be above 30000 ms");
 }
 

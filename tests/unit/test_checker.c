@@ -41,9 +41,8 @@ static void add(const char *name, const char *program, uint32_t timeout_ms)
 	k->tko = 2;
 }
 
-static int start(void **state)
+static int start(void **)
 {
-	(void)state;
 	if (!fixture_folder_make() || !fixture_file("marks", 0, marks))
 		return -1;
 	m = shm_create();
@@ -55,12 +54,11 @@ static int start(void **state)
 	return 0;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	for (uint32_t i = 0; i < CHECKS_MAX; i++)
 		checkrun_drop(&c.run[i]);
-	while (waitpid(-1, NULL, 0) > 0)
+	while (waitpid(-1, nullptr, 0) > 0)
 		;
 	(void)fixture_folder_remove();
 	return 0;
@@ -108,7 +106,8 @@ static void wait_killed(uint32_t wanted)
 		uint64_t ticks;
 
 		assert_non_null(fgets(line, sizeof(line), f));
-		RUN_UNTIL(proc_start_ticks((int32_t)strtol(line, NULL, 10), &ticks) && ticks == 0);
+		RUN_UNTIL(proc_start_ticks((int32_t)strtol(line, nullptr, 10), &ticks) &&
+			  ticks == 0);
 	}
 	(void)fclose(f);
 }
@@ -129,9 +128,8 @@ static void finish_runs_at(uint64_t now_ms)
 	} while (c.run[0].pid != 0);
 }
 
-static void an_extra_run_that_passes_ends_a_row_of_failures(void **state)
+static void an_extra_run_that_passes_ends_a_row_of_failures(void **)
 {
-	(void)state;
 	add("flaps", "echo x >>$M; [ $(($(wc -l <$M) % 2)) = 1 ]", PATIENCE_MS);
 	checker_take(&c, &h, 1000);
 	finish_runs_at(1000);
@@ -143,9 +141,8 @@ static void an_extra_run_that_passes_ends_a_row_of_failures(void **state)
 	assert_true(published().fit);
 }
 
-static void checks_run_at_their_interval_and_publish_their_score(void **state)
+static void checks_run_at_their_interval_and_publish_their_score(void **)
 {
-	(void)state;
 	add("good", "echo x >>$M", PATIENCE_MS);
 	add("bad", "false", 100);
 	checker_take(&c, &h, 1000);
@@ -163,9 +160,8 @@ static void checks_run_at_their_interval_and_publish_their_score(void **state)
 }
 
 /* It cannot be ended by its own processes, however they try to get away. */
-static void a_check_that_is_late_is_killed_with_all_that_it_started(void **state)
+static void a_check_that_is_late_is_killed_with_all_that_it_started(void **)
 {
-	(void)state;
 	add("late",
 	    "export M; (setsid sh -c 'trap \"\" TERM; echo $$ >>$M; exec sleep 99' &); sleep 99",
 	    500);
@@ -177,11 +173,10 @@ static void a_check_that_is_late_is_killed_with_all_that_it_started(void **state
 }
 
 /* On a busy machine that happens to a check which was only slow. */
-static void a_killed_run_that_has_not_ended_counts_as_a_failure(void **state)
+static void a_killed_run_that_has_not_ended_counts_as_a_failure(void **)
 {
 	int ends[2];
 
-	(void)state;
 	assert_int_equal(pipe2(ends, O_NONBLOCK | O_CLOEXEC), 0);
 	add("slow", "true", 100);
 	checker_take(&c, &h, 1000);
@@ -193,12 +188,11 @@ static void a_killed_run_that_has_not_ended_counts_as_a_failure(void **state)
 	(void)close(ends[1]);
 }
 
-static void ten_checks_that_hang_hold_up_nothing(void **state)
+static void ten_checks_that_hang_hold_up_nothing(void **)
 {
 	uint32_t slow_rounds = 0;
 	char name[16];
 
-	(void)state;
 	for (int i = 0; i < 10; i++) {
 		(void)snprintf(name, sizeof(name), "h%d", i);
 		add(name, "sleep 9", 90);
@@ -219,12 +213,11 @@ static void ten_checks_that_hang_hold_up_nothing(void **state)
 	RUN_UNTIL(published().score == 1 && c.states.check[0].runs >= 2);
 }
 
-static void a_reload_goes_on_with_what_is_the_same(void **state)
+static void a_reload_goes_on_with_what_is_the_same(void **)
 {
 	uint64_t reload_ms;
 	pid_t before;
 
-	(void)state;
 	add("stays", "echo x >>$M; sleep 99", 99000);
 	h.check[0].interval_ms = 99000;
 	add("goes", "echo $$ >>$M; exec sleep 99", 99000);
@@ -246,9 +239,8 @@ static void a_reload_goes_on_with_what_is_the_same(void **state)
 	assert_string_equal(c.states.check[1].name, "comes");
 }
 
-static void without_checks_a_node_is_fit_again(void **state)
+static void without_checks_a_node_is_fit_again(void **)
 {
-	(void)state;
 	add("bad", "false", 100);
 	checker_take(&c, &h, clock_now_ms());
 	RUN_UNTIL(published().known);
@@ -280,9 +272,8 @@ static void recheck(void)
 	RUN_UNTIL(published().answered_ms == asked_ms);
 }
 
-static void tko_hides_no_failure_from_a_split(void **state)
+static void tko_hides_no_failure_from_a_split(void **)
 {
-	(void)state;
 	begin_counted("[ $n = 1 ] || [ $n = 5 ]", 10);
 	RUN_UNTIL(published().known);
 	recheck();
@@ -294,9 +285,8 @@ static void tko_hides_no_failure_from_a_split(void **state)
 	RUN_UNTIL(!published().reversed);
 }
 
-static void one_lost_packet_decides_no_split(void **state)
+static void one_lost_packet_decides_no_split(void **)
 {
-	(void)state;
 	begin_counted("[ $n != 2 ]", 3);
 	RUN_UNTIL(published().known);
 	recheck();
@@ -304,9 +294,8 @@ static void one_lost_packet_decides_no_split(void **state)
 	assert_true(published().fit && !published().reversed);
 }
 
-static void a_run_from_before_the_split_is_replaced(void **state)
+static void a_run_from_before_the_split_is_replaced(void **)
 {
-	(void)state;
 	begin_counted("[ $n = 1 ] && echo $$ >>$M && sleep 99", 3);
 	RUN_UNTIL(lines() == 2);
 	recheck();
@@ -314,9 +303,8 @@ static void a_run_from_before_the_split_is_replaced(void **state)
 	wait_killed(1);
 }
 
-static void a_replaced_heuristic_frees_its_lock_first(void **state)
+static void a_replaced_heuristic_frees_its_lock_first(void **)
 {
-	(void)state;
 	add("exec_locks",
 	    "exec 9<$M; flock -n 9 || exit; [ -s $M ] && exit; trap '' TERM; echo >$M; sleep 99",
 	    2 * PATIENCE_MS);
@@ -328,14 +316,13 @@ static void a_replaced_heuristic_frees_its_lock_first(void **state)
 	atomic_store(&m->recheck_asked_ms, 1);
 	checker_round(&c, 1000);
 	checker_round(&c, 2000);
-	assert_true(wait(NULL) > 0);
+	assert_true(wait(nullptr) > 0);
 	RUN_UNTIL(published().answered_ms == 1);
 	assert_true(published().fit && !published().reversed);
 }
 
-static void an_overdue_run_counts_as_failed_until_it_ends(void **state)
+static void an_overdue_run_counts_as_failed_until_it_ends(void **)
 {
-	(void)state;
 	begin_counted("[ $n = 1 ] || while [ -s $M ]; do sleep 0.1; done", 1);
 	RUN_UNTIL(published().known);
 	atomic_store(&m->recheck_asked_ms, 1);
@@ -370,5 +357,5 @@ int main(void)
 						start, end),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

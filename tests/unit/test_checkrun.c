@@ -21,14 +21,14 @@ static struct checkrun start(const char *name, const char *script)
 	fixture_path(".", here);
 	(void)snprintf(c.name, sizeof(c.name), "%s", name);
 	(void)snprintf(c.program, sizeof(c.program), "cd %.100s; %.150s", here, script);
-	assert_true(checkrun_start(&c, NULL, &r));
+	assert_true(checkrun_start(&c, nullptr, &r));
 	return r;
 }
 
 static bool passes(const char *name, const char *script)
 {
 	struct checkrun r = start(name, script);
-	struct check_outcome o = { 0 };
+	struct check_outcome o = {};
 
 	while (r.pid != 0 && poll(&(struct pollfd){ r.fd, POLLIN, 0 }, 1, -1) > 0)
 		(void)checkrun_take(&r, &o);
@@ -41,9 +41,8 @@ static void assert_only_exec_passes(const char *script)
 		fail_msg("%s", script);
 }
 
-static void the_process_is_like_that_of_qdevice(void **state)
+static void the_process_is_like_that_of_qdevice(void **)
 {
-	(void)state;
 	assert_int_equal(unsetenv("HOME") | unsetenv("LC_ALL"), 0);
 	assert_int_equal(setenv("SITE", "a", 1) | setenv("NOTIFY_SOCKET", "/none", 1), 0);
 	assert_only_exec_passes("[ $SITE$HOME$LC_ALL$NOTIFY_SOCKET = a ]");
@@ -53,23 +52,21 @@ static void the_process_is_like_that_of_qdevice(void **state)
 	assert_false(passes("exec_a", "exec setsid false"));
 }
 
-static void what_a_finished_run_has_started_stays(void **state)
+static void what_a_finished_run_has_started_stays(void **)
 {
-	(void)state;
 	assert_true(passes("exec_a", "mkfifo fifo; timeout 60 cat fifo &"));
 	assert_true(passes("a", "echo x >fifo"));
 }
 
-static void an_unfinished_run_can_remove_its_lock(void **state)
+static void an_unfinished_run_can_remove_its_lock(void **)
 {
 	struct checkrun r = start("exec_a",
 				  "trap 'rmdir lock' TERM; mkdir lock; while :; do sleep 1; done");
 	pid_t runner = r.pid;
 
-	(void)state;
 	assert_true(passes("a", "until [ -d lock ]; do sleep 0.1; done"));
 	checkrun_drop(&r);
-	assert_int_equal(waitpid(runner, NULL, 0), runner);
+	assert_int_equal(waitpid(runner, nullptr, 0), runner);
 	assert_true(passes("a", "[ ! -d lock ]"));
 }
 
@@ -83,12 +80,12 @@ static void put(const char *path, const char *text)
 	assert_true(fputs(text, f) >= 0 && fclose(f) == 0);
 }
 
-static void the_variables_of_its_unit_are_set(void **state)
+static void the_variables_of_its_unit_are_set(void **)
 {
-	(void)state;
-	if (unshare(CLONE_NEWNS) != 0 || mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0)
+	if (unshare(CLONE_NEWNS) != 0 ||
+	    mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0)
 		skip_without("a mount namespace", errno);
-	assert_int_equal(mount("none", "/etc", "tmpfs", 0, NULL), 0);
+	assert_int_equal(mount("none", "/etc", "tmpfs", 0, nullptr), 0);
 	assert_true(passes("a", "mkdir -p /etc/sysconfig " EDITS));
 	put("/etc/sysconfig/corosync-qdevice",
 	    "A = 'a '\r\nB=b b  \n#C=1\nexport C=2\nD=file\nE=1");

@@ -19,7 +19,7 @@ static volatile sig_atomic_t interrupted;
 
 static void expect(const char *script, struct child_options o, int code, const char *output)
 {
-	const char *const argv[] = { "sh", "-c", script, NULL };
+	const char *const argv[] = { "sh", "-c", script, nullptr };
 	char *text;
 
 	if (o.timeout_ms == 0)
@@ -27,58 +27,53 @@ static void expect(const char *script, struct child_options o, int code, const c
 	assert_int_equal(child_run(argv, &o, &text), code);
 	assert_string_equal(text, output);
 	free(text);
-	assert_true(waitpid(-1, NULL, WNOHANG) < 0 && errno == ECHILD);
+	assert_true(waitpid(-1, nullptr, WNOHANG) < 0 && errno == ECHILD);
 }
 
-static void a_missing_program_is_not_run(void **state)
+static void a_missing_program_is_not_run(void **)
 {
-	const char *const argv[] = { "/nonexistent/program", NULL };
+	const char *const argv[] = { "/nonexistent/program", nullptr };
 	char *text;
 
-	(void)state;
-	assert_int_equal(child_run(argv, &(struct child_options){ 0 }, &text), CHILD_NOT_RUN);
+	assert_int_equal(child_run(argv, &(struct child_options){}, &text), CHILD_NOT_RUN);
 	assert_int_equal(errno, ENOENT);
 	assert_null(text);
 }
 
-static void a_program_reads_the_given_input(void **state)
+static void a_program_reads_the_given_input(void **)
 {
 	int input[2];
 
-	(void)state;
 	assert_true(pipe(input) == 0 && write(input[1], "text", 4) == 4 && close(input[1]) == 0);
 	expect("cat", (struct child_options){ .input_fd = input[0] }, 0, "text");
 	(void)close(input[0]);
 }
 
-static void status_and_chosen_streams_are_returned(void **state)
+static void status_and_chosen_streams_are_returned(void **)
 {
 	const char *script = "cat; echo out; echo err >&2; exit 3";
 
-	(void)state;
 	(void)signal(SIGCHLD, SIG_IGN);
-	expect(script, (struct child_options){ 0 }, 3, "out\nerr\n");
+	expect(script, (struct child_options){}, 3, "out\nerr\n");
 	expect(script, (struct child_options){ .drop_stdout = true }, 3, "err\n");
 	expect(script, (struct child_options){ .drop_stderr = true }, 3, "out\n");
-	expect("kill -9 $$", (struct child_options){ 0 }, 128 + SIGKILL, "");
+	expect("kill -9 $$", (struct child_options){}, 128 + SIGKILL, "");
 	expect("seq 100000", (struct child_options){ .output_max = 4 }, 0, "1\n2\n");
 }
 
-static void a_child_that_ignores_sigterm_is_killed(void **state)
+static void a_child_that_ignores_sigterm_is_killed(void **)
 {
-	(void)state;
 	(void)signal(SIGTERM, SIG_IGN);
 	expect("echo a; exec sleep 60", (struct child_options){ .timeout_ms = 50 }, CHILD_TIMED_OUT,
 	       "a\n");
 	(void)signal(SIGTERM, SIG_DFL);
 }
 
-static void an_interrupt_leaves_only_the_grace_period(void **state)
+static void an_interrupt_leaves_only_the_grace_period(void **)
 {
 	struct child_options o = { .interrupt = &interrupted };
 	uint64_t start_ms = clock_now_ms();
 
-	(void)state;
 	interrupted = 1;
 	expect("sleep 60", o, CHILD_INTERRUPTED, "");
 	assert_true(clock_now_ms() < start_ms + 10000);
@@ -92,19 +87,17 @@ static int print_arguments(int argc, char **argv)
 	return 5;
 }
 
-static void a_function_runs_in_place_of_the_program(void **state)
+static void a_function_runs_in_place_of_the_program(void **)
 {
-	(void)state;
 	expect("x", (struct child_options){ .function = print_arguments }, 5, "3 x");
 }
 
-static void only_a_slow_child_gets_its_note_and_only_once(void **state)
+static void only_a_slow_child_gets_its_note_and_only_once(void **)
 {
 	const struct child_options o = { .slow_note = "waiting" };
 	int saved = dup(STDERR_FILENO), ends[2];
 	char text[32] = "";
 
-	(void)state;
 	assert_true(pipe(ends) == 0 && dup2(ends[1], STDERR_FILENO) >= 0 && close(ends[1]) == 0);
 	expect("sleep 3.5; echo done", o, 0, "done\n");
 	expect("true", o, 0, "");
@@ -125,5 +118,5 @@ int main(void)
 		cmocka_unit_test(only_a_slow_child_gets_its_note_and_only_once),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -41,20 +41,18 @@ static int sign_on(cib_t *cib, const char *name, enum cib_conn_type type)
 	return pcmk_ok;
 }
 
-static int sign_off(cib_t *cib)
+static int sign_off(cib_t *)
 {
-	(void)cib;
 	return pcmk_ok;
 }
 
-static int on_lost(cib_t *cib, __typeof__(t.lost) callback)
+static int on_lost(cib_t *, typeof(t.lost) callback)
 {
-	(void)cib;
 	t.lost = callback;
 	return pcmk_ok;
 }
 
-static int on_change(cib_t *cib, const char *event, __typeof__(t.changed) callback)
+static int on_change(cib_t *cib, const char *event, typeof(t.changed) callback)
 {
 	(void)cib, (void)event;
 	t.changed = callback;
@@ -68,7 +66,7 @@ static int query(cib_t *cib, const char *section, xmlNode **output, int options)
 }
 
 static gboolean on_answer(cib_t *cib, int call_id, int timeout, gboolean only_success, void *user,
-			  const char *name, __typeof__(t.answer) callback)
+			  const char *name, typeof(t.answer) callback)
 {
 	(void)cib, (void)call_id, (void)timeout, (void)only_success, (void)user, (void)name;
 	t.answer = callback;
@@ -96,8 +94,8 @@ cib_t *__wrap_cib_new(void)
 static void read_cib(const xmlNode *cib)
 {
 	t.reads++;
-	t.gone = cib == NULL;
-	if (cib != NULL)
+	t.gone = cib == nullptr;
+	if (cib != nullptr)
 		cluster_state_read(cib, &t.last);
 }
 
@@ -108,7 +106,7 @@ static void answer(void)
 	cibxml_set(cib, "epoch", "1");
 	cibxml_set(cib, "num_updates", "5");
 	t.updates = 5;
-	t.answer(NULL, t.queries, pcmk_ok, cib, NULL);
+	t.answer(nullptr, t.queries, pcmk_ok, cib, nullptr);
 	cibxml_free(cib);
 }
 
@@ -134,22 +132,20 @@ static void announce(int rc, const char *change)
 static void end_burst(void)
 {
 	g_usleep(110000);
-	while (g_main_context_iteration(NULL, FALSE))
+	while (g_main_context_iteration(nullptr, FALSE))
 		continue;
 }
 
-static int setup(void **state)
+static int setup(void **)
 {
-	(void)state;
 	memset(&t, 0, sizeof(t));
 	assert_true(cib_link_connect(read_cib));
 	answer();
 	return 0;
 }
 
-static void a_burst_is_read_once_without_a_query(void **state)
+static void a_burst_is_read_once_without_a_query(void **)
 {
-	(void)state;
 	announce(pcmk_ok, ON("2", "standby", "on"));
 	announce(-pcmk_err_schema_validation, MAINTAIN);
 	announce(pcmk_ok, DISABLE);
@@ -184,11 +180,10 @@ static void a_change_that_does_not_fit_causes_one_query(void **state)
 	}
 }
 
-static void many_changes_at_once_are_fetched(void **state)
+static void many_changes_at_once_are_fetched(void **)
 {
 	GString *changes = g_string_new("");
 
-	(void)state;
 	for (int i = 0; i < 1000; i++)
 		g_string_append_printf(changes,
 				       "<change operation='create' position='%d' "
@@ -201,25 +196,23 @@ static void many_changes_at_once_are_fetched(void **state)
 	assert_int_equal(t.queries, 2);
 }
 
-static void a_failed_query_is_repeated_while_connected(void **state)
+static void a_failed_query_is_repeated_while_connected(void **)
 {
-	(void)state;
-	t.answer(NULL, t.queries, -ETIME, NULL, NULL);
+	t.answer(nullptr, t.queries, -ETIME, nullptr, nullptr);
 	assert_true(t.gone);
 	end_burst();
 	assert_int_equal(t.queries, 2);
-	t.lost(NULL);
-	t.answer(NULL, t.queries, -ETIME, NULL, NULL);
+	t.lost(nullptr);
+	t.answer(nullptr, t.queries, -ETIME, nullptr, nullptr);
 	end_burst();
 	assert_int_equal(t.queries, 2);
 	assert_false(cib_link_is_connected());
 }
 
-static void the_last_changes_are_read_before_the_cib_goes(void **state)
+static void the_last_changes_are_read_before_the_cib_goes(void **)
 {
-	(void)state;
 	announce(pcmk_ok, DISABLE);
-	t.lost(NULL);
+	t.lost(nullptr);
 	assert_non_null(t.last.disabled);
 	assert_true(t.gone);
 }
@@ -248,7 +241,7 @@ static void a_shutdown_is_judged_with_all_changes_before_it(void **state)
 
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		(void)setup(state);
-		for (const char *const *change = rows[i].change; *change != NULL; change++)
+		for (const char *const *change = rows[i].change; *change != nullptr; change++)
 			announce(pcmk_ok, *change);
 		announce(pcmk_ok, CHANGE("delete", TRANSIENT("2"), ""));
 		assert_non_null(cib_link_copy());
@@ -270,6 +263,6 @@ int main(void)
 	};
 
 	/* This also prepares Pacemaker's XML functions. */
-	crm_log_preinit("test_cib_link", 0, NULL);
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	crm_log_preinit("test_cib_link", 0, nullptr);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -93,7 +93,7 @@ static void check_rows(const struct row *rows, size_t count)
 	assert_int_equal(wrong, 0);
 }
 
-static void without_an_answer_nothing_is_known(void **state)
+static void without_an_answer_nothing_is_known(void **)
 {
 	static const struct {
 		const char *script, *failure;
@@ -107,11 +107,10 @@ static void without_an_answer_nothing_is_known(void **state)
 	const char *cib = scheduler_text(cibxml_read("tests/golden/cib/running.xml"));
 	struct cibloss r;
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		scheduler_replace(cases[i].script);
 		r = ask(cib, 1, cases[i].timeout_ms);
-		scheduler_replace(NULL);
+		scheduler_replace(nullptr);
 		assert_false(r.known);
 		assert_string_equal(r.failure, cases[i].failure);
 	}
@@ -122,10 +121,10 @@ static void without_an_answer_nothing_is_known(void **state)
 	assert_false(ask("<cib", 1, SCHEDULER_WAIT_MS).known);
 }
 
-static void constraints_and_states_keep_services_down(void **state)
+static void constraints_and_states_keep_services_down(void **)
 {
 	static const struct row rows[] = {
-		{ 2, "", { NULL } },
+		{ 2, "", { nullptr } },
 		{ 2, "db and app: setting standby of node2", { ON("2", "standby", "on") } },
 		{ 2, "db and app: constraint no", { BAN("no", "db-clone", "2") } },
 		{ 2,
@@ -178,12 +177,11 @@ static void constraints_and_states_keep_services_down(void **state)
 		  { "//*[@uname='node2']", "uname=--$(a) %s;", ON("2", "standby", "on") } },
 	};
 
-	(void)state;
 	skip_without_scheduler();
 	check_rows(rows, ARRAY_SIZE(rows));
 }
 
-static void promotion_scores_count_as_their_agents_mean_them(void **state)
+static void promotion_scores_count_as_their_agents_mean_them(void **)
 {
 	static const struct row rows[] = {
 		{ 2, "db and app: score db-clone", { SCORED("2", "-1000") } },
@@ -205,12 +203,11 @@ static void promotion_scores_count_as_their_agents_mean_them(void **state)
 		    CONSTRAINT(LOCATION("p", "db-clone", "1", "score='9' role='Master'")) } },
 	};
 
-	(void)state;
 	skip_without_scheduler();
 	check_rows(rows, ARRAY_SIZE(rows));
 }
 
-static void some_losses_are_intended(void **state)
+static void some_losses_are_intended(void **)
 {
 	static const struct row rows[] = {
 		{ 2, "web: intended", { WEB, PIN("web", "2") } },
@@ -225,12 +222,11 @@ static void some_losses_are_intended(void **state)
 		{ 3, "web: ban web", { WEB, PIN("web", "3"), BAN("cli-ban-web", "web", "2") } },
 	};
 
-	(void)state;
 	skip_without_scheduler();
 	check_rows(rows, ARRAY_SIZE(rows));
 }
 
-static void groups_clones_and_remote_nodes(void **state)
+static void groups_clones_and_remote_nodes(void **)
 {
 	static const struct row rows[] = {
 		{ 2,
@@ -253,12 +249,11 @@ static void groups_clones_and_remote_nodes(void **state)
 		  { FAR, BAN("no", "node-far", "2"), THEN, THEN } },
 	};
 
-	(void)state;
 	skip_without_scheduler();
 	check_rows(rows, ARRAY_SIZE(rows));
 }
 
-static void guest_nodes_and_bundles(void **state)
+static void guest_nodes_and_bundles(void **)
 {
 	static const struct {
 		uint32_t node_id;
@@ -273,7 +268,6 @@ static void guest_nodes_and_bundles(void **state)
 		{ 2, "db: constraint no", BAN("no", "db-bundle", "1") },
 	};
 
-	(void)state;
 	skip_without_scheduler();
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		xmlNode *cib = cibxml_read("tests/golden/cib/guests.xml");
@@ -286,12 +280,11 @@ static void guest_nodes_and_bundles(void **state)
 	}
 }
 
-static void node_states_may_hold_times(void **state)
+static void node_states_may_hold_times(void **)
 {
 	xmlNode *cib = cibxml_read("tests/golden/cib/running.xml");
 	struct cibrunning a;
 
-	(void)state;
 	edit(cib->doc, "//node_state", "in_ccm=1798292799");
 	edit(cib->doc, "//node_state", "crmd=1798292799");
 	cibrunning_open(&a, cib);
@@ -301,13 +294,13 @@ static void node_states_may_hold_times(void **state)
 	cibrunning_close(&a);
 }
 
-static void node2_is_banned_if_obstacles_keep_all_services_away(void **state)
+static void node2_is_banned_if_obstacles_keep_all_services_away(void **)
 {
 	static const struct {
 		bool banned;
 		const char *edit[12];
 	} cases[] = {
-		{ false, { NULL } },
+		{ false, { nullptr } },
 		{ true, { BAN("no", "db-clone", "2") } },
 		{ true,
 		  { ON("2", "ping", "0"), BAN_IF("net", "db-clone", "role='Master'", NO_PING) } },
@@ -320,7 +313,6 @@ static void node2_is_banned_if_obstacles_keep_all_services_away(void **state)
 		    ID("db-clone") "|" ID("with-db"), "", BAN("no", "app", "3") } },
 	};
 
-	(void)state;
 	skip_without_scheduler();
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct cibloss_cluster cluster;
@@ -333,14 +325,13 @@ static void node2_is_banned_if_obstacles_keep_all_services_away(void **state)
 	}
 }
 
-static void a_sound_failover_takes_one_pass_without_a_replay(void **state)
+static void a_sound_failover_takes_one_pass_without_a_replay(void **)
 {
-	static const char *const edits[] = { WEB, "/cib", "validate-with=pacemaker-3.2", NULL };
-	const struct cibloss_question nothing = { 0 }, node1 = { .nodes = { 1, { 1 } } };
+	static const char *const edits[] = { WEB, "/cib", "validate-with=pacemaker-3.2", nullptr };
+	const struct cibloss_question nothing = {}, node1 = { .nodes = { 1, { 1 } } };
 	struct cibloss_cluster l;
 	struct cibloss r;
 
-	(void)state;
 	skip_without_scheduler();
 	cibloss_open(&l, scheduler_text(scheduler_cib(2, edits)), SCHEDULER_WAIT_MS);
 	(void)cibloss_of(&l, &nothing);
@@ -349,18 +340,17 @@ static void a_sound_failover_takes_one_pass_without_a_replay(void **state)
 			  "/bin/grep -q 'validate-with=.pacemaker' $3 || exit 78\n"
 			  "echo 'exit 78' >$0; exec /usr/sbin/crm_simulate \"$@\"");
 	r = cibloss_of(&l, &node1);
-	scheduler_replace(NULL);
+	scheduler_replace(nullptr);
 	assert_string_equal(answer_text(&r), "");
 	assert_true(r.some_move);
 	cibloss_close(&l);
 }
 
-static void the_scheduler_accepts_a_recorded_transition_as_done(void **state)
+static void the_scheduler_accepts_a_recorded_transition_as_done(void **)
 {
-	const char *failure = NULL;
+	const char *failure = nullptr;
 	xmlNode *cib;
 
-	(void)state;
 	skip_without_scheduler();
 	cib = cibxml_read("tests/golden/cib/database.xml");
 	for (int pass = 0; pass < 2; pass++) {
@@ -375,13 +365,12 @@ static void the_scheduler_accepts_a_recorded_transition_as_done(void **state)
 }
 
 /* crm_simulate would put its working copy into that directory. */
-static void a_simulation_needs_no_disk(void **state)
+static void a_simulation_needs_no_disk(void **)
 {
-	const struct row sound = { 2, "", { NULL } };
+	const struct row sound = { 2, "", { nullptr } };
 	xmlNode *cib = scheduler_cib(sound.nodes, sound.edit);
 	const char *got;
 
-	(void)state;
 	assert_int_equal(setenv("CIB_shadow_dir", "/dev/null/nowhere", 1), 0);
 	got = lost_with(cib, 1);
 	assert_int_equal(unsetenv("CIB_shadow_dir"), 0);
@@ -404,5 +393,5 @@ int main(void)
 		cmocka_unit_test(a_sound_failover_takes_one_pass_without_a_replay),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

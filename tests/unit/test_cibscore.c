@@ -8,7 +8,7 @@
 #define CONFIGURATION(content) IN("cib", IN("configuration", content))
 #define SECOND_NODE(content) CONFIGURATION(IN("nodes", "<node/>" IN("node", content)))
 
-static void only_a_score_among_the_nodes_is_permanent(void **state)
+static void only_a_score_among_the_nodes_is_permanent(void **)
 {
 	static const struct {
 		bool permanent;
@@ -22,7 +22,6 @@ static void only_a_score_among_the_nodes_is_permanent(void **state)
 		{ false, "" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		write_conf(cases[i].cib);
 		if (cibscore_any_is_permanent(conf) != cases[i].permanent)

@@ -33,7 +33,7 @@ static void check_pairs(const char *file, const struct pair_row *rows, size_t co
 }
 
 /* With more, it could beat a primary that is not upgraded yet. */
-static void a_standby_weighs_its_priorities_as_in_release_0_4_0(void **state)
+static void a_standby_weighs_its_priorities_as_in_release_0_4_0(void **)
 {
 	static const struct row rows[] = {
 		{ "one", 10, { SET("vm", "priority", "10") } },
@@ -67,11 +67,10 @@ static void a_standby_weighs_its_priorities_as_in_release_0_4_0(void **state)
 		    META("<nvpair id-ref='four' name='priority'/>") } },
 	};
 
-	(void)state;
 	CHECK_ROWS("running", WEIGHT, rows);
 }
 
-static void no_priority_outweighs_the_primary(void **state)
+static void no_priority_outweighs_the_primary(void **)
 {
 	static const struct pair_row rows[] = {
 		{ "one small service", PROMOTED + 1, 1, { SET("vm", "priority", "1") } },
@@ -110,12 +109,11 @@ static void no_priority_outweighs_the_primary(void **state)
 		    SET("ping-clone", "clone-max", "2000000000") } },
 	};
 
-	(void)state;
 	check_pairs("running", rows, ARRAY_SIZE(rows));
 }
 
 /* Here node2 has the promoted role. */
-static void a_primary_in_a_bundle_keeps_its_lead(void **state)
+static void a_primary_in_a_bundle_keeps_its_lead(void **)
 {
 	static const struct pair_row rows[] = {
 		{ "against a guest",
@@ -124,11 +122,10 @@ static void a_primary_in_a_bundle_keeps_its_lead(void **state)
 		  { TOP("app"), "//*[@name='master-db']", "" } },
 	};
 
-	(void)state;
 	check_pairs("guests", rows, ARRAY_SIZE(rows));
 }
 
-static void priorities_decide_between_promoted_roles(void **state)
+static void priorities_decide_between_promoted_roles(void **)
 {
 	static const struct pair_row rows[] = {
 		{ "equal roles",
@@ -156,14 +153,13 @@ static void priorities_decide_between_promoted_roles(void **state)
 		    SET("off", "target-role", "stopped"), SET("vm", "priority", "1") } },
 	};
 
-	(void)state;
 	check_pairs("running", rows, ARRAY_SIZE(rows));
 }
 
 #define STOPPED_TOP "//resources", "<primitive id='off'/>", TOP("off")
 #define NO_ROLE ID("db-clone"), ""
 
-static void a_priority_takes_the_weight_from_others_only_while_its_service_runs(void **state)
+static void a_priority_takes_the_weight_from_others_only_while_its_service_runs(void **)
 {
 	static const struct pair_row rows[] = {
 		{ "it is stopped", 1, 3, { NO_ROLE, STOPPED_TOP } },
@@ -171,7 +167,6 @@ static void a_priority_takes_the_weight_from_others_only_while_its_service_runs(
 		{ "a role is promoted", PROMOTED + 1000000, 0, { STOPPED_TOP } },
 	};
 
-	(void)state;
 	check_pairs("running", rows, ARRAY_SIZE(rows));
 }
 
@@ -185,7 +180,7 @@ static void a_priority_takes_the_weight_from_others_only_while_its_service_runs(
 	"//nodes", "<node id='3'/>", "//resources", "<primitive id='a'/>", "//status",             \
 		STATE("3", RAN("a", STARTED))
 
-static void other_services_break_a_tie_but_outweigh_no_priority(void **state)
+static void other_services_break_a_tie_but_outweigh_no_priority(void **)
 {
 	static const struct pair_row rows[] = {
 		{ "more on node2", 1, 2, { NO_ROLE, BOTH("1", "1") } },
@@ -203,7 +198,6 @@ static void other_services_break_a_tie_but_outweigh_no_priority(void **state)
 		  { BOTH("100", "100"), THIRD } },
 	};
 
-	(void)state;
 	check_pairs("running", rows, ARRAY_SIZE(rows));
 }
 
@@ -219,5 +213,5 @@ int main(void)
 		cmocka_unit_test(other_services_break_a_tie_but_outweigh_no_priority),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -11,30 +11,29 @@
 
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 
-static void what_is_neither_true_nor_false_has_a_value_of_its_own(void **state)
+static void what_is_neither_true_nor_false_has_a_value_of_its_own(void **)
 {
 	static const struct {
 		const char *text;
 		int truth;
 	} table[] = {
-		{ NULL, -1 },	{ "", -1 },   { "maybe", -1 }, { "2", -1 }, { "true ", -1 },
-		{ "true", 1 },	{ "Yes", 1 }, { "ON", 1 },     { "y", 1 },  { "1", 1 },
-		{ "false", 0 }, { "No", 0 },  { "off", 0 },    { "N", 0 },  { "0", 0 },
+		{ nullptr, -1 }, { "", -1 },   { "maybe", -1 }, { "2", -1 }, { "true ", -1 },
+		{ "true", 1 },	 { "Yes", 1 }, { "ON", 1 },	{ "y", 1 },  { "1", 1 },
+		{ "false", 0 },	 { "No", 0 },  { "off", 0 },	{ "N", 0 },  { "0", 0 },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < COUNT(table); i++)
 		if (cibvalue_truth(table[i].text) != table[i].truth)
 			fail_msg("'%s': %d", table[i].text, cibvalue_truth(table[i].text));
 }
 
-static void scores_end_at_infinity(void **state)
+static void scores_end_at_infinity(void **)
 {
 	static const struct {
 		const char *text;
 		int score;
 	} table[] = {
-		{ NULL, 0 },
+		{ nullptr, 0 },
 		{ "", 0 },
 		{ "red", 0 }, /* the value of a colour is tested elsewhere */
 		{ "infinity", 0 },
@@ -52,19 +51,18 @@ static void scores_end_at_infinity(void **state)
 		{ "-99999999999999999999", -1000000 },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < COUNT(table); i++)
 		if (cibvalue_score(table[i].text) != table[i].score)
 			fail_msg("'%s': %d", table[i].text, cibvalue_score(table[i].text));
 }
 
-static void times_have_the_unit_that_they_name(void **state)
+static void times_have_the_unit_that_they_name(void **)
 {
 	static const struct {
 		const char *text;
 		long long ms;
 	} table[] = {
-		{ NULL, -1 },	      { "", -1 },
+		{ nullptr, -1 },      { "", -1 },
 		{ "s", -1 },	      { "-5s", -1 },
 		{ "5 days", -1 },     { "0", 0 },
 		{ "20", 20000 },      { " 20 s", 20000 },
@@ -75,7 +73,6 @@ static void times_have_the_unit_that_they_name(void **state)
 		{ "1hr", 3600000 },   { "99999999999999999999", LLONG_MAX / 1000 },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < COUNT(table); i++)
 		if (cibvalue_ms(table[i].text) != table[i].ms)
 			fail_msg("'%s': %lld", table[i].text, cibvalue_ms(table[i].text));
@@ -89,5 +86,5 @@ int main(void)
 		cmocka_unit_test(times_have_the_unit_that_they_name),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

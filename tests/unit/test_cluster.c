@@ -26,12 +26,12 @@ static struct {
 	int fd;
 	_Atomic uint32_t reads;
 	_Atomic uint32_t handled;    /* of these reads, those whose outcome is there */
-	const char *const *arbiters; /* ended by NULL */
-	const char *hook;	     /* NULL: none */
-	const char *hook_meanwhile;  /* not NULL: a reload takes this one during the next read */
+	const char *const *arbiters; /* ended by nullptr */
+	const char *hook;	     /* nullptr: none */
+	const char *hook_meanwhile;  /* not nullptr: a reload takes this one during the next read */
 	bool refused;
 	bool unread;
-	const char *waits; /* NULL: wait_for_all is off */
+	const char *waits; /* nullptr: wait_for_all is off */
 	bool end_consensus;
 	bool lacks_key; /* runtime.force_gather */
 	bool sbd;	/* runs without a disk */
@@ -65,22 +65,16 @@ bool __wrap_kept_config_load(const char *path, const struct config_items *refuse
 void __wrap_kept_config_save(const char *path, const struct config_items *items);
 void __wrap_kept_config_forget(const char *path);
 
-void __wrap_kept_config_forget(const char *path)
+void __wrap_kept_config_forget(const char *)
 {
-	(void)path;
 }
 
-void __wrap_kept_config_save(const char *path, const struct config_items *items)
+void __wrap_kept_config_save(const char *, const struct config_items *)
 {
-	(void)path;
-	(void)items;
 }
 
-bool __wrap_kept_config_load(const char *path, const struct config_items *refused, struct config *c)
+bool __wrap_kept_config_load(const char *, const struct config_items *, struct config *)
 {
-	(void)path;
-	(void)refused;
-	(void)c;
 	return false;
 }
 
@@ -123,19 +117,19 @@ enum rc __wrap_cmap_config_read(struct config_items *items)
 	config_add(items, CMAP_CONFIG_READING, map.unread ? "1" : "0");
 	if (!map.lacks_key)
 		config_add(items, CMAP_CONFIG_FORCE_GATHER, "no");
-	if (map.waits != NULL)
+	if (map.waits != nullptr)
 		config_add(items, CMAP_CONFIG_WAIT_FOR_ALL, map.waits);
-	if (map.hook != NULL)
+	if (map.hook != nullptr)
 		config_add(items, "quorum.device.qarb.on_arbiter", map.hook);
-	for (const char *const *name = map.arbiters; *name != NULL; name++) {
+	for (const char *const *name = map.arbiters; *name != nullptr; name++) {
 		(void)snprintf(key, sizeof(key), "quorum.device.qarb.arbiter.%s.type", *name);
 		config_add(items, key, "disk");
 		(void)snprintf(key, sizeof(key), "quorum.device.qarb.arbiter.%s.label", *name);
 		config_add(items, key, *name);
 	}
-	if (map.hook_meanwhile != NULL) {
+	if (map.hook_meanwhile != nullptr) {
 		map.hook = map.hook_meanwhile;
-		map.hook_meanwhile = NULL;
+		map.hook_meanwhile = nullptr;
 		assert_int_equal(write(map.fd, &one, sizeof(one)), sizeof(one));
 	}
 	atomic_fetch_add(&map.reads, 1);
@@ -168,38 +162,29 @@ bool __wrap_sbd_allows(const char *path, const struct policy *y, struct config_p
 	return !map.sbd || __real_sbd_allows("/proc/version", y, p);
 }
 
-enum rc __wrap_cpg_messages_connect(void (*take)(const struct hello_record *r, void *user),
-				    void *user)
+enum rc __wrap_cpg_messages_connect(void (*)(const struct hello_record *, void *), void *)
 {
-	(void)take;
-	(void)user;
 	return RC_AGAIN;
 }
 
-enum rc __wrap_statefile_read(const char *dir, const char *name, char *line, size_t size)
+enum rc __wrap_statefile_read(const char *, const char *name, char *line, size_t size)
 {
-	(void)dir;
 	if (strcmp(name, "configured") != 0)
 		return RC_NOTFOUND;
 	(void)snprintf(line, size, "%s", mark);
 	return RC_OK;
 }
 
-enum rc __wrap_statefile_write(const char *dir, const char *name, const char *line)
+enum rc __wrap_statefile_write(const char *, const char *name, const char *line)
 {
-	(void)dir;
 	assert_string_equal(name, "configured");
 	(void)snprintf(mark, sizeof(mark), "%s", line);
 	marks_written++;
 	return RC_OK;
 }
 
-void __wrap_nowayout_warn(const char *root, const struct config *c,
-			  struct config_problems *warnings)
+void __wrap_nowayout_warn(const char *, const struct config *, struct config_problems *)
 {
-	(void)root;
-	(void)c;
-	(void)warnings;
 }
 
 /* ---- a daemon and its corosync ---- */
@@ -214,7 +199,7 @@ static bool logged(const char *what)
 
 		(void)snprintf(log_text + at, sizeof(log_text) - at, "%s\n", r.text);
 	}
-	return strstr(log_text, what) != NULL;
+	return strstr(log_text, what) != nullptr;
 }
 
 static void wait_for_reads(uint32_t count)
@@ -247,15 +232,14 @@ static uint32_t arbiters_in_force(void)
 	return LATEST_GET(&m->config, &c) == 0 ? 0 : c.policy.arbiter_count;
 }
 
-static const char *const all[] = { "a", "b", "c", NULL };
-static const char *const left[] = { "a", NULL };
+static const char *const all[] = { "a", "b", "c", nullptr };
+static const char *const left[] = { "a", nullptr };
 
 /* corosync deletes from its map what the new file lacks, before it refuses the file.  Of three
  * arbiters one may be left: that one would be a majority, while the other nodes, which may be
  * parted from this one, go on with two of three. */
-static void a_daemon_is_not_started_with_what_a_refused_reload_left(void **state)
+static void a_daemon_is_not_started_with_what_a_refused_reload_left(void **)
 {
-	(void)state;
 	map.fd = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
 	m = shm_create();
 	assert_non_null(m);
@@ -273,25 +257,22 @@ static void a_daemon_is_not_started_with_what_a_refused_reload_left(void **state
 	assert_int_equal(arbiters_in_force(), 0);
 }
 
-static void a_reload_that_is_taken_starts_it(void **state)
+static void a_reload_that_is_taken_starts_it(void **)
 {
-	(void)state;
 	reload(all, false);
 	assert_int_equal(arbiters_in_force(), 3);
 	assert_true(logged("corosync has reloaded its configuration"));
 }
 
-static void one_that_runs_keeps_its_arbiters_when_a_reload_is_refused(void **state)
+static void one_that_runs_keeps_its_arbiters_when_a_reload_is_refused(void **)
 {
-	(void)state;
 	reload(left, true);
 	assert_int_equal(arbiters_in_force(), 3);
 	assert_true(logged("the old one stays in force"));
 }
 
-static void a_file_that_corosync_could_not_read_changes_nothing(void **state)
+static void a_file_that_corosync_could_not_read_changes_nothing(void **)
 {
-	(void)state;
 	map.unread = true;
 	reload(left, false);
 	assert_int_equal(arbiters_in_force(), 3);
@@ -299,11 +280,10 @@ static void a_file_that_corosync_could_not_read_changes_nothing(void **state)
 	map.unread = false;
 }
 
-static void the_state_of_wait_for_all_is_published(void **state)
+static void the_state_of_wait_for_all_is_published(void **)
 {
 	static const char *const waits[] = { [IPC_WFA_ON] = "0", [IPC_WFA_WAITING] = "1" };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(waits); i++) {
 		map.waits = waits[i];
 		reload(all, false);
@@ -312,11 +292,10 @@ static void the_state_of_wait_for_all_is_published(void **state)
 }
 
 /* The program for lost arbiters does not affect any decision. */
-static void a_reload_takes_another_program_for_lost_arbiters(void **state)
+static void a_reload_takes_another_program_for_lost_arbiters(void **)
 {
-	static const char *const programs[] = { "/bin/true lost", "tell", NULL };
+	static const char *const programs[] = { "/bin/true lost", "tell", nullptr };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(programs); i++) {
 		static struct config now;
 
@@ -324,20 +303,19 @@ static void a_reload_takes_another_program_for_lost_arbiters(void **state)
 		reload(all, false);
 		assert_true(logged("configuration reloaded"));
 		assert_int_not_equal(LATEST_GET(&m->config, &now), 0);
-		assert_string_equal(now.on_arbiter, programs[i] != NULL ? programs[i] : "");
+		assert_string_equal(now.on_arbiter, programs[i] != nullptr ? programs[i] : "");
 	}
 	reload(all, false);
 	assert_false(logged("configuration reloaded"));
 }
 
 /* Half of it may be from before the reload. */
-static void what_was_read_during_a_reload_is_read_again(void **state)
+static void what_was_read_during_a_reload_is_read_again(void **)
 {
 	uint32_t reads = atomic_load(&map.reads);
 	uint64_t configs = LATEST_COUNT(&m->config);
 	static struct config now;
 
-	(void)state;
 	map.hook = "/bin/true before";
 	map.hook_meanwhile = "/bin/true after";
 	reload(all, false);
@@ -347,26 +325,24 @@ static void what_was_read_during_a_reload_is_read_again(void **state)
 	assert_string_equal(now.on_arbiter, "/bin/true after");
 }
 
-static void a_mark_is_for_one_cluster(void **state)
+static void a_mark_is_for_one_cluster(void **)
 {
 	static const char *const names[] = { "la", "lab2", "", "lab" };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		(void)snprintf(mark, sizeof(mark), "%s", names[i]);
 		marks_written = 0;
-		map.hook = i % 2 == 0 ? "/bin/true" : NULL;
+		map.hook = i % 2 == 0 ? "/bin/true" : nullptr;
 		reload(all, false);
 		assert_string_equal(mark, "lab");
 		assert_int_equal(marks_written, strcmp(names[i], "lab") != 0);
 	}
 }
 
-static void end_consensus_stays_off_if_sbd_has_no_disk(void **state)
+static void end_consensus_stays_off_if_sbd_has_no_disk(void **)
 {
 	static struct config now;
 
-	(void)state;
 	map.end_consensus = map.sbd = true;
 	reload(all, false);
 	assert_true(logged("end_consensus stays off: quorum.device.qarb.end_consensus = on: "));
@@ -386,7 +362,7 @@ static void wait_for_looks(uint32_t more)
 	assert_true(atomic_load(&map.looks) >= count);
 }
 
-static void the_wait_for_consensus_is_ended_once_and_logged(void **state)
+static void the_wait_for_consensus_is_ended_once_and_logged(void **)
 {
 	const struct voter_report report = { .host_life = 1,
 					     .ring = { .seq = 4, .node_id = 1 },
@@ -400,7 +376,6 @@ static void the_wait_for_consensus_is_ended_once_and_logged(void **state)
 					     .until_ms = UINT64_MAX,
 					     .next = { 1, { 1 } } };
 
-	(void)state;
 	LATEST_PUT(&m->voter, &report);
 	LATEST_PUT(&m->publication, &decided);
 	LATEST_PUT(&m->sight, &sight);
@@ -415,9 +390,8 @@ static void the_wait_for_consensus_is_ended_once_and_logged(void **state)
 	assert_int_not_equal(atomic_load(&m->gathers_since_ms), 0);
 }
 
-static void a_key_that_corosync_lacks_is_reported_and_not_written(void **state)
+static void a_key_that_corosync_lacks_is_reported_and_not_written(void **)
 {
-	(void)state;
 	map.lacks_key = true;
 	reload(all, false);
 	assert_true(logged("end_consensus has no effect"));
@@ -444,5 +418,5 @@ int main(void)
 		cmocka_unit_test(a_key_that_corosync_lacks_is_reported_and_not_written),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -3,17 +3,16 @@
 #include "cib/cluster_state.h"
 #include "fixture_cib.h"
 
-static void a_file_that_is_missing_or_no_xml_is_no_cib(void **state)
+static void a_file_that_is_missing_or_no_xml_is_no_cib(void **)
 {
-	(void)state;
 	assert_null(cibxml_read("tests/golden/cib/missing.xml"));
 	assert_null(cibxml_read("tests/golden/cib/README.md"));
 }
 
-static void states_in_which_a_node_cannot_run_resources(void **state)
+static void states_in_which_a_node_cannot_run_resources(void **)
 {
 	static const struct row rows[] = {
-		{ "as it is", UNABLE_NO, { NULL } },
+		{ "as it is", UNABLE_NO, { nullptr } },
 		{ "standby", UNABLE_STANDBY, { PERMANENT("standby", "on") } },
 		{ "another word", UNABLE_STANDBY, { PERMANENT("standby", "Y") } },
 		{ "until reboot", UNABLE_STANDBY, { TRANSIENT("standby", "TRUE") } },
@@ -35,7 +34,6 @@ static void states_in_which_a_node_cannot_run_resources(void **state)
 		  { PROPERTY("maintenance-mode", "true"), PERMANENT("standby", "on"), IDLE } },
 	};
 
-	(void)state;
 	CHECK_ROWS("running", UNABLE, rows);
 }
 
@@ -47,7 +45,7 @@ static void states_in_which_a_node_cannot_run_resources(void **state)
 	HISTORIES("1"), RAN("vm", OP("operation='migrate_to' op-status='" status                   \
 				     "' migrate_target='" target "'"))
 
-static void a_node_serves_while_pacemaker_leaves_a_service_on_it(void **state)
+static void a_node_serves_while_pacemaker_leaves_a_service_on_it(void **)
 {
 	static const struct row rows[] = {
 		{ "maintenance", UNABLE_NO, { PERMANENT("maintenance", "true") } },
@@ -71,11 +69,10 @@ static void a_node_serves_while_pacemaker_leaves_a_service_on_it(void **state)
 		  { SET("ping-clone", "is-managed", "false"), PERMANENT("standby", "on") } },
 	};
 
-	(void)state;
 	CHECK_ROWS("running", UNABLE, rows);
 }
 
-static void health_counts_if_it_bans_resources(void **state)
+static void health_counts_if_it_bans_resources(void **)
 {
 	static const struct row rows[] = {
 		{ "no strategy", UNABLE_NO, { TRANSIENT("#health-a", "red") } },
@@ -115,14 +112,13 @@ static void health_counts_if_it_bans_resources(void **state)
 		    SET("ping-clone", "allow-unhealthy-nodes", "true") } },
 	};
 
-	(void)state;
 	CHECK_ROWS("running", UNABLE, rows);
 }
 
-static void a_failure_can_put_a_node_in_standby(void **state)
+static void a_failure_can_put_a_node_in_standby(void **)
 {
 	static const struct row rows[] = {
-		{ "as it is", UNABLE_STANDBY, { NULL } },
+		{ "as it is", UNABLE_STANDBY, { nullptr } },
 		{ "restart", UNABLE_NO, { ID("server-monitor"), "on-fail=restart" } },
 		{ "another monitor", UNABLE_NO, { ID("server-monitor"), "interval=5s" } },
 		{ "cleaned up", UNABLE_NO, { HISTORY("server"), "" } },
@@ -132,13 +128,12 @@ static void a_failure_can_put_a_node_in_standby(void **state)
 		    "<op_defaults>" META(PAIR("on-fail", "standby")) "</op_defaults>" } },
 	};
 
-	(void)state;
 	CHECK_ROWS("on-fail-standby", UNABLE, rows);
 	assert_int_equal(facts.node[0].serving.unable, UNABLE_NO);
 	assert_int_equal(facts.node[0].serving.weight, IRREPLACEABLE + PROMOTED + 4);
 }
 
-static void without_priorities_the_services_are_counted(void **state)
+static void without_priorities_the_services_are_counted(void **)
 {
 	static const struct row rows[] = {
 		{ "a clone with one copy", 4, { SET("ping-clone", "clone-max", "1") } },
@@ -164,27 +159,25 @@ static void without_priorities_the_services_are_counted(void **state)
 		  3,
 		  { "//*[@id='2']//*[@id='vm_monitor_1000']", "rc-code=1", ID("vm-monitor"),
 		    "on-fail=ignore" } },
-		{ "as it is", 3, { NULL } },
+		{ "as it is", 3, { nullptr } },
 	};
 
-	(void)state;
 	CHECK_ROWS("running", WEIGHT, rows);
 	assert_int_equal(facts.node[0].serving.weight, PROMOTED + 1);
 }
 
-static void guests_and_bundles_count_for_their_host(void **state)
+static void guests_and_bundles_count_for_their_host(void **)
 {
 	static const char *const priority[] = { SET("app", "priority", "20"),
-						SET("db-bundle", "priority", "5"), NULL };
+						SET("db-bundle", "priority", "5"), nullptr };
 
-	(void)state;
-	assert_int_equal(read_cib("guests", NULL).weight, PROMOTED + IRREPLACEABLE);
+	assert_int_equal(read_cib("guests", nullptr).weight, PROMOTED + IRREPLACEABLE);
 	assert_int_equal(facts.node[0].serving.weight, 3);
 	assert_int_equal(read_cib("guests", priority).weight, PROMOTED + 20 + 5 + IRREPLACEABLE);
 	assert_int_equal(facts.node[0].serving.weight, 20);
 }
 
-static void a_node_that_may_not_be_promoted_does_not_beat_the_promoted_one(void **state)
+static void a_node_that_may_not_be_promoted_does_not_beat_the_promoted_one(void **)
 {
 	/* The weight of node1, which has the promoted role and one more service. */
 	static const struct row rows[] = {
@@ -214,7 +207,6 @@ static void a_node_that_may_not_be_promoted_does_not_beat_the_promoted_one(void 
 			    "master-db", "5") "</instance_attributes></transient_attributes>" } },
 	};
 
-	(void)state;
 	for (const struct row *r = rows; r < rows + ARRAY_SIZE(rows); r++) {
 		(void)read_cib("running", r->edit);
 		if (facts.node[0].serving.weight != r->expected)
@@ -223,14 +215,13 @@ static void a_node_that_may_not_be_promoted_does_not_beat_the_promoted_one(void 
 	}
 }
 
-static void a_weight_does_not_overflow(void **state)
+static void a_weight_does_not_overflow(void **)
 {
 	static char clones[8192], histories[8192], scores[8192];
 	static const char node2[] = HISTORIES("2");
-	const char *const edits[] = { "//resources",	     clones, node2, histories,
-				      "//*[@id='status-2']", scores, NULL };
+	const char *const edits[] = { "//resources",	     clones, node2,  histories,
+				      "//*[@id='status-2']", scores, nullptr };
 
-	(void)state;
 	for (int i = 0; i < 43; i++) {
 		(void)sprintf(clones + strlen(clones), "<master><primitive id='m%d'/></master>", i);
 		(void)sprintf(histories + strlen(histories), RAN("m%d", DONE("promote", "0")), i);
@@ -239,7 +230,7 @@ static void a_weight_does_not_overflow(void **state)
 	assert_int_equal(read_cib("running", edits).weight, UINT32_MAX);
 }
 
-static void a_remote_node_counts_for_the_node_with_its_connection(void **state)
+static void a_remote_node_counts_for_the_node_with_its_connection(void **)
 {
 	/* node2 has three services of its own, and the connection is one more. */
 	static const struct row rows[] = {
@@ -259,28 +250,26 @@ static void a_remote_node_counts_for_the_node_with_its_connection(void **state)
 		    RAN("inner", STARTED) } },
 	};
 
-	(void)state;
 	CHECK_ROWS("running", WEIGHT, rows);
 }
 
-static void the_resources_of_a_failed_guest_do_not_count(void **state)
+static void the_resources_of_a_failed_guest_do_not_count(void **)
 {
 	static const char *const failed[] = { "//*[@id='1']//*[@id='guest_monitor_30000']",
-					      "rc-code=1", NULL };
+					      "rc-code=1", nullptr };
 	static const char *const stopped[] = { "//*[@id='1']//lrm_resource[@id='guest']",
-					       DONE("stop", "0"), NULL };
+					       DONE("stop", "0"), nullptr };
 
-	(void)state;
 	(void)read_cib("guests", failed);
 	assert_int_equal(facts.node[0].serving.weight, 2);
 	(void)read_cib("guests", stopped);
 	assert_int_equal(facts.node[0].serving.weight, 2);
 }
 
-static void only_a_node_that_has_joined_and_was_probed_is_clear(void **state)
+static void only_a_node_that_has_joined_and_was_probed_is_clear(void **)
 {
 	static const struct row rows[] = {
-		{ "as it is", CIBNODE_PROBED, { NULL } },
+		{ "as it is", CIBNODE_PROBED, { nullptr } },
 		{ "since Pacemaker 2.1.7", CIBNODE_PROBED, { "//node_state", "crmd=1798292801" } },
 		{ "no controller", CIBNODE_UNJOINED, { "//node_state", "crmd=0" } },
 		{ "an election", CIBNODE_UNJOINED, { "//node_state", "join=pending" } },
@@ -288,7 +277,6 @@ static void only_a_node_that_has_joined_and_was_probed_is_clear(void **state)
 		{ "refreshed", CIBNODE_UNPROBED, { "//lrm", "" } },
 	};
 
-	(void)state;
 	CHECK_ROWS("running", PHASE, rows);
 }
 
@@ -309,5 +297,5 @@ int main(void)
 		cmocka_unit_test(only_a_node_that_has_joined_and_was_probed_is_clear),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -17,15 +17,15 @@
 /* A map of a few keys; of one of them no value can be had. */
 static const struct {
 	const char *key;
-	const char *text; /* NULL: a number of 8 bits, set to `flag` */
+	const char *text; /* nullptr: a number of 8 bits, set to `flag` */
 } map[] = {
 	{ "quorum.device.model", "qarb" },
 	{ "nodelist.node.0.nodeid", "1" },
 	{ "totem.cluster_name", "lab" },
 	{ "totem.token", "1000" },
-	{ "config.reload_in_progress", NULL },
-	{ "runtime.votequorum.wait_for_all_status", NULL },
-	{ "config.totemconfig_reload_in_progress", NULL },
+	{ "config.reload_in_progress", nullptr },
+	{ "runtime.votequorum.wait_for_all_status", nullptr },
+	{ "config.totemconfig_reload_in_progress", nullptr },
 };
 
 enum { MAP_COUNT = ARRAY_SIZE(map) };
@@ -60,12 +60,11 @@ cs_error_t __wrap_cmap_iter_finalize(cmap_handle_t handle, cmap_iter_handle_t it
 
 struct qb_ipcc_connection *__wrap_flowprobe_open(void)
 {
-	return NULL;
+	return nullptr;
 }
 
-bool __wrap_flowprobe_is_held_back(struct qb_ipcc_connection *probe)
+bool __wrap_flowprobe_is_held_back(struct qb_ipcc_connection *)
 {
-	(void)probe;
 	probes++;
 	return held_from != 0 && probes >= held_from;
 }
@@ -83,20 +82,14 @@ enum rc __wrap_cmap_connect(uint64_t *handle, unsigned int *cause)
 	return RC_OK;
 }
 
-cs_error_t __wrap_cmap_finalize(cmap_handle_t handle)
+cs_error_t __wrap_cmap_finalize(cmap_handle_t)
 {
-	(void)handle;
 	return CS_OK;
 }
 
-cs_error_t __wrap_cmap_track_add(cmap_handle_t handle, const char *key, int32_t type,
-				 cmap_notify_fn_t notify, void *user, cmap_track_handle_t *track)
+cs_error_t __wrap_cmap_track_add(cmap_handle_t, const char *, int32_t, cmap_notify_fn_t, void *,
+				 cmap_track_handle_t *track)
 {
-	(void)handle;
-	(void)key;
-	(void)type;
-	(void)notify;
-	(void)user;
 	*track = 1;
 	return CS_OK;
 }
@@ -110,14 +103,13 @@ static size_t find(const char *key)
 	return i;
 }
 
-cs_error_t __wrap_cmap_get(cmap_handle_t handle, const char *key, void *value, size_t *size,
+cs_error_t __wrap_cmap_get(cmap_handle_t, const char *key, void *value, size_t *size,
 			   cmap_value_types_t *type)
 {
 	size_t i = find(key);
 
 	assert_not_held_back();
-	(void)handle;
-	if (failing != NULL && strcmp(failing, key) == 0)
+	if (failing != nullptr && strcmp(failing, key) == 0)
 		return error;
 	if (strcmp(key, "config.reload_status") == 0 && reload_status != 0) {
 		assert_true(*size >= sizeof(reload_status));
@@ -128,7 +120,7 @@ cs_error_t __wrap_cmap_get(cmap_handle_t handle, const char *key, void *value, s
 	}
 	if (i == MAP_COUNT)
 		return CS_ERR_NOT_EXIST;
-	if (map[i].text == NULL) {
+	if (map[i].text == nullptr) {
 		*(uint8_t *)value = strcmp(key, CMAP_CONFIG_READING) == 0 ? reading : flag;
 		*type = CMAP_VALUETYPE_UINT8;
 		*size = 1;
@@ -140,11 +132,10 @@ cs_error_t __wrap_cmap_get(cmap_handle_t handle, const char *key, void *value, s
 	return CS_OK;
 }
 
-cs_error_t __wrap_cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t *value)
+cs_error_t __wrap_cmap_get_uint8(cmap_handle_t, const char *key, uint8_t *value)
 {
 	assert_not_held_back();
-	(void)handle;
-	if (failing != NULL && strcmp(failing, key) == 0)
+	if (failing != nullptr && strcmp(failing, key) == 0)
 		return error;
 	if (find(key) == MAP_COUNT)
 		return CS_ERR_NOT_EXIST;
@@ -152,24 +143,19 @@ cs_error_t __wrap_cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t 
 	return CS_OK;
 }
 
-cs_error_t __wrap_cmap_iter_init(cmap_handle_t handle, const char *of, cmap_iter_handle_t *iter)
+cs_error_t __wrap_cmap_iter_init(cmap_handle_t, const char *of, cmap_iter_handle_t *iter)
 {
 	assert_not_held_back();
-	(void)handle;
 	prefix = of;
 	next_key = 0;
 	*iter = 1;
 	return CS_OK;
 }
 
-cs_error_t __wrap_cmap_iter_next(cmap_handle_t handle, cmap_iter_handle_t iter, char key[],
-				 size_t *size, cmap_value_types_t *type)
+cs_error_t __wrap_cmap_iter_next(cmap_handle_t, cmap_iter_handle_t, char key[], size_t *,
+				 cmap_value_types_t *)
 {
 	assert_not_held_back();
-	(void)handle;
-	(void)iter;
-	(void)size;
-	(void)type;
 	while (next_key < MAP_COUNT) {
 		const char *name = map[next_key++].key;
 
@@ -181,33 +167,28 @@ cs_error_t __wrap_cmap_iter_next(cmap_handle_t handle, cmap_iter_handle_t iter, 
 	return CS_ERR_NO_SECTIONS;
 }
 
-cs_error_t __wrap_cmap_iter_finalize(cmap_handle_t handle, cmap_iter_handle_t iter)
+cs_error_t __wrap_cmap_iter_finalize(cmap_handle_t, cmap_iter_handle_t)
 {
 	assert_not_held_back();
-	(void)handle;
-	(void)iter;
 	return CS_OK;
 }
 
-static int connect_to_map(void **state)
+static int connect_to_map(void **)
 {
-	(void)state;
 	flag = reading = 0;
 	reload_status = 0;
-	failing = NULL;
+	failing = nullptr;
 	return cmap_config_connect() == RC_OK ? 0 : -1;
 }
 
-static int leave_map(void **state)
+static int leave_map(void **)
 {
-	(void)state;
 	cmap_config_close();
 	return 0;
 }
 
-static void all_keys_are_read_and_those_not_set_left_out(void **state)
+static void all_keys_are_read_and_those_not_set_left_out(void **)
 {
-	(void)state;
 	assert_int_equal(cmap_config_read(&items), RC_OK);
 	assert_int_equal(items.count, 6);
 	assert_string_equal(config_find(&items, "totem.cluster_name"), "lab");
@@ -220,9 +201,8 @@ static void all_keys_are_read_and_those_not_set_left_out(void **state)
 	assert_int_equal(items.count, 5);
 }
 
-static void a_reload_under_way_is_waited_for(void **state)
+static void a_reload_under_way_is_waited_for(void **)
 {
-	(void)state;
 	flag = 1;
 	assert_int_equal(cmap_config_read(&items), RC_AGAIN);
 	failing = "config.reload_in_progress";
@@ -231,7 +211,7 @@ static void a_reload_under_way_is_waited_for(void **state)
 }
 
 /* If corosync ends, or is busy, between two keys, the result is no configuration. */
-static void a_value_that_cannot_be_had_is_not_one_that_is_not_set(void **state)
+static void a_value_that_cannot_be_had_is_not_one_that_is_not_set(void **)
 {
 	static const char *const keys[] = { "quorum.device.model",     "nodelist.node.0.nodeid",
 					    "totem.cluster_name",      "totem.token",
@@ -241,7 +221,6 @@ static void a_value_that_cannot_be_had_is_not_one_that_is_not_set(void **state)
 	static const cs_error_t errors[] = { CS_ERR_LIBRARY, CS_ERR_TRY_AGAIN, CS_ERR_BAD_HANDLE,
 					     CS_ERR_NO_MEMORY };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {
 		for (size_t e = 0; e < ARRAY_SIZE(errors); e++) {
 			failing = keys[i];
@@ -255,25 +234,23 @@ static void a_value_that_cannot_be_had_is_not_one_that_is_not_set(void **state)
 
 /* The value is refused, as in corosync.conf, because a cut or missing value would be another
  * configuration. */
-static void a_value_that_is_too_long_is_named_and_refused(void **state)
+static void a_value_that_is_too_long_is_named_and_refused(void **)
 {
-	(void)state;
 	failing = "nodelist.node.0.nodeid";
 	error = CS_ERR_INVALID_PARAM; /* the buffer is too small */
 	assert_int_equal(cmap_config_read(&items), RC_OK);
 	assert_int_equal(config_parse(&items, &config, &problems), RC_REFUSED);
 	for (uint32_t i = 0; i < problems.count; i++)
 		if (strncmp(problems.line[i], "nodelist.node.0.nodeid = ", 25) == 0 &&
-		    strstr(problems.line[i], "at most 255 characters") != NULL)
-			failing = NULL;
+		    strstr(problems.line[i], "at most 255 characters") != nullptr)
+			failing = nullptr;
 	assert_null(failing);
 	assert_int_equal(cmap_config_read(&items), RC_OK);
 	assert_int_equal(items.too_long[0], 0);
 }
 
-static void the_state_of_corosync_is_read_as_text(void **state)
+static void the_state_of_corosync_is_read_as_text(void **)
 {
-	(void)state;
 	assert_int_equal(cmap_config_read(&items), RC_OK);
 	assert_null(config_find(&items, CMAP_CONFIG_RELOAD_STATUS));
 	assert_string_equal(config_find(&items, CMAP_CONFIG_READING), "0");
@@ -288,12 +265,11 @@ static void the_state_of_corosync_is_read_as_text(void **state)
 	assert_string_equal(config_find(&items, CMAP_CONFIG_RELOAD_STATUS), "-5");
 }
 
-static void no_request_is_sent_during_a_synchronisation(void **state)
+static void no_request_is_sent_during_a_synchronisation(void **)
 {
 	static struct config_items all;
 	uint32_t requests;
 
-	(void)state;
 	probes = 0;
 	assert_int_equal(cmap_config_read(&all), RC_OK);
 	requests = probes;
@@ -323,5 +299,5 @@ int main(void)
 						connect_to_map, leave_map),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -36,12 +36,11 @@ static const char *next_line(struct shm *m)
 	return queue_take(&m->log_lines[PROC_VOTER].queue, &r, sizeof(r)) != 0 ? r.text : "";
 }
 
-static void each_cause_is_logged_once(void **state)
+static void each_cause_is_logged_once(void **)
 {
 	struct shm *m = shm_create();
 	uint64_t instance;
 
-	(void)state;
 	assert_non_null(m);
 	log_init(m, PROC_VOTER);
 	refusal = CS_ERR_ACCESS;
@@ -62,5 +61,5 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = { cmocka_unit_test(each_cause_is_logged_once) };
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -17,17 +17,15 @@ static uint32_t writes;
 enum rc __wrap_statefile_read(const char *dir, const char *name, char *line, size_t size);
 enum rc __wrap_statefile_write(const char *dir, const char *name, const char *line);
 
-enum rc __wrap_statefile_read(const char *dir, const char *name, char *line, size_t size)
+enum rc __wrap_statefile_read(const char *, const char *name, char *line, size_t size)
 {
-	(void)dir;
 	assert_string_equal(name, "peer");
 	(void)snprintf(line, size, "%s", stored);
 	return stored[0] != 0 ? RC_OK : RC_NOTFOUND;
 }
 
-enum rc __wrap_statefile_write(const char *dir, const char *name, const char *line)
+enum rc __wrap_statefile_write(const char *, const char *name, const char *line)
 {
-	(void)dir;
 	assert_string_equal(name, "peer");
 	(void)snprintf(stored, sizeof(stored), "%s", line);
 	writes++;
@@ -40,7 +38,7 @@ static struct cmap_pair map;
 /* returns: the pact that the decider gets. */
 static uint32_t boot(void)
 {
-	map = (struct cmap_pair){ 0 };
+	map = (struct cmap_pair){};
 	atomic_store(&m.sbd_pact, SBD_PACT_NONE);
 	cmap_pair_recall(&map, &m);
 	(void)cmap_pair_follow(&map, &m);
@@ -48,11 +46,10 @@ static uint32_t boot(void)
 }
 
 /* Release 1.0.0 writes "current". */
-static void other_words_are_no_pact_and_stay(void **state)
+static void other_words_are_no_pact_and_stay(void **)
 {
 	static const char *const words[] = { "current", "", "older", "sbd?" };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(words); i++) {
 		(void)snprintf(stored, sizeof(stored), "%s", words[i]);
 		assert_int_equal(boot(), SBD_PACT_NONE);
@@ -60,11 +57,10 @@ static void other_words_are_no_pact_and_stay(void **state)
 	assert_int_equal(writes, 0);
 }
 
-static void each_pact_outlasts_a_boot(void **state)
+static void each_pact_outlasts_a_boot(void **)
 {
 	static const enum sbd_pact pacts[] = { SBD_PACT_BOUND, SBD_PACT_AGREED, SBD_PACT_NONE };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(pacts); i++) {
 		atomic_store(&m.sbd_pact, pacts[i]);
 		(void)cmap_pair_follow(&map, &m);
@@ -81,5 +77,5 @@ int main(void)
 		cmocka_unit_test(each_pact_outlasts_a_boot),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

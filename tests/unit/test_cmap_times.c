@@ -43,10 +43,8 @@ bool __wrap_sbd_is_in_use(void);
 uint32_t __wrap_sbd_sync_limit_ms(const char *path);
 void __wrap_kept_config_save(const char *path, const struct config_items *items);
 
-void __wrap_kept_config_save(const char *path, const struct config_items *items)
+void __wrap_kept_config_save(const char *, const struct config_items *)
 {
-	(void)path;
-	(void)items;
 }
 
 enum rc __wrap_cmap_config_connect(void)
@@ -150,11 +148,8 @@ enum rc __wrap_cpg_messages_dispatch(void)
 	return RC_OK;
 }
 
-enum rc __wrap_statefile_write(const char *dir, const char *name, const char *line)
+enum rc __wrap_statefile_write(const char *, const char *, const char *)
 {
-	(void)dir;
-	(void)name;
-	(void)line;
 	return RC_OK;
 }
 
@@ -163,9 +158,8 @@ bool __wrap_sbd_is_in_use(void)
 	return sbd;
 }
 
-uint32_t __wrap_sbd_sync_limit_ms(const char *path)
+uint32_t __wrap_sbd_sync_limit_ms(const char *)
 {
-	(void)path;
 	return sbd ? CONFIGURED_MS + 1000 : UINT32_MAX;
 }
 
@@ -210,9 +204,8 @@ static void stretch(void)
 	EVENTUALLY(in_force().stretch_ms == STRETCH_MS, (void)0);
 }
 
-static void a_new_daemon_finds_the_stretch_and_takes_it_back(void **state)
+static void a_new_daemon_finds_the_stretch_and_takes_it_back(void **)
 {
-	(void)state;
 	recorded_ms = CONFIGURED_MS;
 	recorded_stretch_ms = STRETCH_MS;
 	sync_ms = CONFIGURED_MS + STRETCH_MS;
@@ -224,9 +217,8 @@ static void a_new_daemon_finds_the_stretch_and_takes_it_back(void **state)
 	EVENTUALLY(recorded_stretch_ms == 0, (void)0);
 }
 
-static void nothing_is_written_unless_a_hello_has_just_come_back(void **state)
+static void nothing_is_written_unless_a_hello_has_just_come_back(void **)
 {
-	(void)state;
 	ring_broken = true;
 	m->stretch_wanted_ms = STRETCH_MS;
 	send_hello();
@@ -237,12 +229,11 @@ static void nothing_is_written_unless_a_hello_has_just_come_back(void **state)
 	ring_broken = false;
 }
 
-static void the_stretch_is_no_reload(void **state)
+static void the_stretch_is_no_reload(void **)
 {
 	struct policy before = in_force(), after;
 	struct log_record r;
 
-	(void)state;
 	stretch();
 	clock_sleep_ms(QUIET_MS);
 	after = in_force();
@@ -252,9 +243,8 @@ static void the_stretch_is_no_reload(void **state)
 		assert_null(strstr(r.text, "reloaded"));
 }
 
-static void it_is_added_to_the_time_of_a_file_that_qarbd_refuses(void **state)
+static void it_is_added_to_the_time_of_a_file_that_qarbd_refuses(void **)
 {
-	(void)state;
 	reload(100, false);
 	EVENTUALLY(in_force().sync_timeout_ms == 100, (void)0);
 	EVENTUALLY(m->config_refused == 1, (void)0);
@@ -264,9 +254,8 @@ static void it_is_added_to_the_time_of_a_file_that_qarbd_refuses(void **state)
 	stretch();
 }
 
-static void it_stays_when_corosync_refuses_a_reload(void **state)
+static void it_stays_when_corosync_refuses_a_reload(void **)
 {
-	(void)state;
 	reload(CONFIGURED_MS + STRETCH_MS, true);
 	EVENTUALLY(m->config_refused == 1, (void)0);
 	m->stretch_wanted_ms = 0;
@@ -279,9 +268,8 @@ static void it_stays_when_corosync_refuses_a_reload(void **state)
 	stretch();
 }
 
-static void a_grace_is_not_taken_for_the_configured_timeout(void **state)
+static void a_grace_is_not_taken_for_the_configured_timeout(void **)
 {
-	(void)state;
 	assert_int_equal(in_force().grace_max_ms, GRACE_MS);
 	m->grace_wanted_ms = GRACE_MS;
 	EVENTUALLY(timeout_ms == TIMEOUT_MS + GRACE_MS, send_hello());
@@ -293,9 +281,8 @@ static void a_grace_is_not_taken_for_the_configured_timeout(void **state)
 	assert_int_equal(timeout_ms, TIMEOUT_MS);
 }
 
-static void the_long_wait_is_recorded_as_a_share_of_the_stretch(void **state)
+static void the_long_wait_is_recorded_as_a_share_of_the_stretch(void **)
 {
-	(void)state;
 	assert_int_equal(in_force().wait_max_ms, STRETCH_MS);
 	m->stretch_wanted_ms = 5000;
 	m->wait_wanted_ms = 20000;
@@ -308,9 +295,8 @@ static void the_long_wait_is_recorded_as_a_share_of_the_stretch(void **state)
 	stretch();
 }
 
-static void a_node_that_has_left_needs_no_hello(void **state)
+static void a_node_that_has_left_needs_no_hello(void **)
 {
-	(void)state;
 	m->stretch_wanted_ms = 0;
 	m->left = 1;
 	shm_wake(m, PROC_CLUSTER);
@@ -318,9 +304,8 @@ static void a_node_that_has_left_needs_no_hello(void **state)
 	assert_int_equal(sync_ms, CONFIGURED_MS);
 }
 
-static void sbd_and_a_long_sync_timeout_rule_it_out(void **state)
+static void sbd_and_a_long_sync_timeout_rule_it_out(void **)
 {
-	(void)state;
 	reload(STRETCH_MS, false);
 	EVENTUALLY(in_force().stretch_max_ms == 0, (void)0);
 	reload(CONFIGURED_MS, false);
@@ -349,8 +334,8 @@ int main(void)
 	m = shm_create();
 	map_fd = eventfd(0, EFD_NONBLOCK);
 	ring_fd = eventfd(0, EFD_NONBLOCK);
-	if (m == NULL || map_fd < 0 || ring_fd < 0)
+	if (m == nullptr || map_fd < 0 || ring_fd < 0)
 		return 1;
 	log_init(m, PROC_SERVICE);
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

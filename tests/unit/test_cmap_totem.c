@@ -68,7 +68,7 @@ cs_error_t __wrap_cmap_get_uint64(cmap_handle_t handle, const char *key, uint64_
 					     "stats.srp.gather_entered" };
 
 	assert_int_equal(handle, STATS_HANDLE);
-	if (strstr(key, ".rx_data_packets") != NULL) {
+	if (strstr(key, ".rx_data_packets") != nullptr) {
 		*value = 100;
 		return CS_OK;
 	}
@@ -90,25 +90,21 @@ cs_error_t __wrap_cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t 
 	return CS_ERR_NOT_EXIST;
 }
 
-cs_error_t __wrap_cmap_set_string(cmap_handle_t handle, const char *key, const char *value)
+cs_error_t __wrap_cmap_set_string(cmap_handle_t, const char *key, const char *)
 {
-	(void)handle;
-	(void)value;
 	assert_string_equal(key, "runtime.force_gather");
 	writes++;
 	return CS_OK;
 }
 
-cs_error_t __wrap_cmap_finalize(cmap_handle_t handle)
+cs_error_t __wrap_cmap_finalize(cmap_handle_t)
 {
-	(void)handle;
 	return CS_OK;
 }
 
 /* corosync does this when a synchronisation begins. */
-static void hold_back(const void *request)
+static void hold_back(const void *)
 {
-	(void)request;
 	qb_ipcs_request_rate_limit(mock_server_service, QB_IPCS_RATE_OFF_2);
 }
 
@@ -135,11 +131,10 @@ static int end_server(void **state)
 	return 0;
 }
 
-static void no_request_is_sent_during_a_synchronisation(void **state)
+static void no_request_is_sent_during_a_synchronisation(void **)
 {
 	struct gather_counts counts;
 
-	(void)state;
 	for (uint32_t i = 1; i <= 5; i++) {
 		assert_true(cmap_totem_counts(&counts));
 		assert_int_equal(counts.commits, 3 * i - 2);
@@ -151,21 +146,19 @@ static void no_request_is_sent_during_a_synchronisation(void **state)
 	assert_int_equal(reads, 15);
 }
 
-static void a_synchronisation_may_begin_between_the_reads(void **state)
+static void a_synchronisation_may_begin_between_the_reads(void **)
 {
 	struct gather_counts counts;
 
-	(void)state;
 	synchronise_at = 1;
 	assert_false(cmap_totem_counts(&counts));
 	assert_int_equal(reads, 1);
 }
 
-static void a_synchronisation_may_begin_before_the_write(void **state)
+static void a_synchronisation_may_begin_before_the_write(void **)
 {
 	struct gather_counts counts;
 
-	(void)state;
 	synchronise_at = 6;
 	assert_true(cmap_totem_counts(&counts));
 	assert_true(cmap_totem_force_gather());
@@ -174,11 +167,10 @@ static void a_synchronisation_may_begin_before_the_write(void **state)
 	assert_int_equal(writes, 1);
 }
 
-static void a_long_synchronisation_gets_new_connections(void **state)
+static void a_long_synchronisation_gets_new_connections(void **)
 {
 	struct gather_counts counts;
 
-	(void)state;
 	synchronise();
 	assert_false(cmap_totem_connect());
 	assert_true(cmap_totem_connect());
@@ -186,11 +178,10 @@ static void a_long_synchronisation_gets_new_connections(void **state)
 	assert_true(cmap_totem_force_gather());
 }
 
-static void only_the_packets_of_links_that_are_up_count(void **state)
+static void only_the_packets_of_links_that_are_up_count(void **)
 {
 	uint64_t packets;
 
-	(void)state;
 	assert_true(cmap_totem_packets(2, &packets));
 	assert_int_equal(packets, 200);
 	assert_false(cmap_totem_packets(3, &packets));
@@ -212,5 +203,5 @@ int main(void)
 						start_server, end_server),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -28,11 +28,10 @@ static struct lab *stale_node_boots(void)
 	return l;
 }
 
-static void a_node_that_waits_reports_why(void **state)
+static void a_node_that_waits_reports_why(void **)
 {
 	struct lab *l = stale_node_boots();
 
-	(void)state;
 	assert_int_equal(l->node[1].last_poll, ANSWER_NO);
 	assert_true(lab_logged(&l->node[1], LOG_COLD_START));
 	assert_int_equal(reason_of(l, 1), REASON_COLD_START);
@@ -45,12 +44,11 @@ static void a_node_that_waits_reports_why(void **state)
 	free(l);
 }
 
-static void a_reload_with_any_ends_the_wait(void **state)
+static void a_reload_with_any_ends_the_wait(void **)
 {
 	struct lab *l = stale_node_boots();
 	struct event e = { .type = EVENT_CONFIG, .u.policy = l->policy };
 
-	(void)state;
 	e.u.policy.cold_start = COLD_START_ANY;
 	send_event(l, 1, &e);
 	lab_run(l, 1000);
@@ -79,9 +77,8 @@ static uint32_t boot_second_node(struct lab *l, uint64_t host_life, uint64_t rin
 	return s.last_primary;
 }
 
-static void a_boot_finds_the_primary_of_the_last_grant(void **state)
+static void a_boot_finds_the_primary_of_the_last_grant(void **)
 {
-	(void)state;
 	for (uint32_t promoted = 0; promoted <= 1; promoted++) {
 		struct lab *l = lab_of(2);
 		struct event e = { .type = EVENT_WEIGHT,
@@ -96,14 +93,13 @@ static void a_boot_finds_the_primary_of_the_last_grant(void **state)
 	}
 }
 
-static void a_node_that_is_promoted_forgets_the_former_primary(void **state)
+static void a_node_that_is_promoted_forgets_the_former_primary(void **)
 {
 	struct lab *l = lab_of(2);
 	struct event promoted = { .type = EVENT_WEIGHT, .u.weight = WEIGHT_PROMOTED };
 	struct event stopped = { .type = EVENT_WEIGHT };
 	static struct arb_status s;
 
-	(void)state;
 	send_event(l, 0, &promoted);
 	lab_run(l, 2000);
 	assert_int_equal(boot_second_node(l, 202, 13), 1);
@@ -123,5 +119,5 @@ int main(void)
 		cmocka_unit_test(a_node_that_is_promoted_forgets_the_former_primary),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

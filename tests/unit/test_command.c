@@ -6,7 +6,7 @@
 #include "base/util.h"
 #include "cli/command.h"
 
-static void a_number_is_digits_alone(void **state)
+static void a_number_is_digits_alone(void **)
 {
 	static const struct {
 		const char *text;
@@ -30,7 +30,6 @@ static void a_number_is_digits_alone(void **state)
 		{ "5", 4, 77 },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		uint64_t n = 77;
 
@@ -74,20 +73,19 @@ static int example(int argc, char **argv)
 
 #define run(...) call(example, "example", __VA_ARGS__)
 
-static void options_stand_before_and_after_the_arguments(void **state)
+static void options_stand_before_and_after_the_arguments(void **)
 {
-	(void)state;
 	assert_int_equal(run("a", "--config", "x", "-qp12", "--host=h", "b", "--host", "i",
-			     "--output-as=json", "--force", NULL),
+			     "--output-as=json", "--force", nullptr),
 			 COMMAND_GO_ON);
 	assert_string_equal(out, "1 1 x 12 1 host h host i argument a argument b");
-	assert_int_equal(run("--conf=x", "--", "-q", NULL), COMMAND_GO_ON);
+	assert_int_equal(run("--conf=x", "--", "-q", nullptr), COMMAND_GO_ON);
 	assert_string_equal(out, "0 0 x 0 0 argument -q");
-	assert_int_equal(run("--help", NULL), COMMAND_DONE);
+	assert_int_equal(run("--help", nullptr), COMMAND_DONE);
 	assert_string_equal(out, "the help\n");
 }
 
-static void what_is_wrong_is_named_in_one_line(void **state)
+static void what_is_wrong_is_named_in_one_line(void **)
 {
 	static const struct {
 		const char *word[4];
@@ -107,36 +105,37 @@ static void what_is_wrong_is_named_in_one_line(void **state)
 		{ { "-o", "xml" }, "--output-as=xml: must be text or json" },
 		{ { "-o", "" }, "--output-as=: must be text or json" },
 		{ { "a", "b", "c" }, "unexpected argument 'c' (" },
-		{ { NULL }, "one or two files are needed (" },
+		{ { nullptr }, "one or two files are needed (" },
 		{ { "a", "-12" }, "-12: a number must not be negative" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		const char *const *w = table[i].word;
 
-		refused(run(w[0], w[1], w[2], w[3], NULL), COMMAND_USAGE, table[i].line);
+		refused(run(w[0], w[1], w[2], w[3], nullptr), COMMAND_USAGE, table[i].line);
 		assert_int_equal(strncmp(err, "qarbctl: ", 9), 0);
 	}
 }
 
 static int choose(int argc, char **argv)
 {
-	static const struct command_choice choices[] = { { "example", example }, { NULL, NULL } };
+	static const struct command_choice choices[] = { { "example", example },
+							 { nullptr, nullptr } };
 
 	return command_choose(choices, "", "all commands\n", argc, argv);
 }
 
-static void help_shows_a_command_and_never_runs_it(void **state)
+static void help_shows_a_command_and_never_runs_it(void **)
 {
-	(void)state;
-	assert_int_equal(call(choose, "qarbctl", "help", NULL), COMMAND_DONE);
+	assert_int_equal(call(choose, "qarbctl", "help", nullptr), COMMAND_DONE);
 	assert_string_equal(out, "all commands\n");
-	assert_int_equal(call(choose, "qarbctl", "help", "help", NULL), COMMAND_DONE);
+	assert_int_equal(call(choose, "qarbctl", "help", "help", nullptr), COMMAND_DONE);
 	assert_string_equal(out, "all commands\n");
-	assert_int_equal(call(choose, "qarbctl", "help", "example", "--", "a", NULL), COMMAND_DONE);
+	assert_int_equal(call(choose, "qarbctl", "help", "example", "--", "a", nullptr),
+			 COMMAND_DONE);
 	assert_string_equal(out, "the help\n");
-	refused(call(choose, "qarbctl", "help", "x", NULL), COMMAND_USAGE, "unknown command 'x'");
+	refused(call(choose, "qarbctl", "help", "x", nullptr), COMMAND_USAGE,
+		"unknown command 'x'");
 }
 
 int main(void)

@@ -17,7 +17,7 @@
 static struct conf f;
 static struct config config;
 
-static void a_key_goes_where_an_administrator_would_write_it(void **state)
+static void a_key_goes_where_an_administrator_would_write_it(void **)
 {
 	static const struct {
 		const char *before, *key, *after;
@@ -40,7 +40,6 @@ static void a_key_goes_where_an_administrator_would_write_it(void **state)
 		{ "aa {\n b.x: 1\n}\n", "aa.b.x", "aa {\n b.x: V\n}\n" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		conf_begin(&f, t[i].before);
 		conf_set(&f, t[i].key, "V");
@@ -48,9 +47,8 @@ static void a_key_goes_where_an_administrator_would_write_it(void **state)
 	}
 }
 
-static void only_the_named_key_or_section_is_removed(void **state)
+static void only_the_named_key_or_section_is_removed(void **)
 {
-	(void)state;
 	conf_begin(&f, "aa {\n # one\n b: 1\n bb: 2\n b {\n  # two\n  c: 3\n }\n}\naa.b.d: 4\n");
 	conf_remove(&f, "aa.b");
 	assert_string_equal(f.text, "aa {\n # one\n bb: 2\n}\n");
@@ -70,7 +68,7 @@ static void begin_with_random_text(void)
 {
 	static const char *const blanks[] = { "", " ", "\t", "    " };
 	const char *eol = draw(2) ? "\n" : "\r\n";
-	char *text = NULL;
+	char *text = nullptr;
 	size_t size = 0;
 	FILE *to = open_memstream(&text, &size);
 
@@ -119,7 +117,7 @@ static void edit_at_random(void)
 				      i > 1 ? "." : "");
 	old.count = f.items.count;
 	memcpy(old.item, f.items.item, old.count * sizeof(old.item[0]));
-	adds = config_find(&old, key) == NULL;
+	adds = config_find(&old, key) == nullptr;
 	if (removes) {
 		conf_remove(&f, key);
 		assert_true(is_part_of(f.text, before));
@@ -139,9 +137,8 @@ static void edit_at_random(void)
 	free(before);
 }
 
-static void a_random_edit_changes_nothing_else(void **state)
+static void a_random_edit_changes_nothing_else(void **)
 {
-	(void)state;
 	for (uint32_t i = 0; i < 2000; i++) {
 		if (i % 4 == 0)
 			begin_with_random_text();
@@ -158,11 +155,10 @@ static int edit_main(int argc, char **argv)
 	return COMMAND_DONE;
 }
 
-#define EDIT(...) call(edit_main, "edit", __VA_ARGS__, NULL)
+#define EDIT(...) call(edit_main, "edit", __VA_ARGS__, nullptr)
 
-static void a_cluster_of_two_nodes_gets_the_device(void **state)
+static void a_cluster_of_two_nodes_gets_the_device(void **)
 {
-	(void)state;
 	conf_begin(&f, NODES "quorum {\n  # ours\n  provider: corosync_votequorum\n  two_node: 1\n"
 			     "  expected_votes: 2\n}\n");
 	assert_int_equal(EDIT("witness:w1"), COMMAND_DONE);
@@ -176,16 +172,15 @@ static void a_cluster_of_two_nodes_gets_the_device(void **state)
 	assert_int_equal(f.reasons.count, 4);
 }
 
-static void without_pacemaker_no_workload_is_chosen(void **state)
+static void without_pacemaker_no_workload_is_chosen(void **)
 {
-	(void)state;
 	conf_begin(&f, NODES);
 	conf_use_qarb(&f, false);
 	assert_null(strstr(f.text, "workload"));
 	assert_int_equal(f.reasons.count, 1);
 }
 
-static void a_first_device_leaves_three_of_four_nodes_their_quorum(void **state)
+static void a_first_device_leaves_three_of_four_nodes_their_quorum(void **)
 {
 #define NODE(id) " node {\n  nodeid: " #id "\n }\n"
 #define THREE_AND(node, quorum)                                                                    \
@@ -205,7 +200,6 @@ static void a_first_device_leaves_three_of_four_nodes_their_quorum(void **state)
 		  false },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		conf_begin(&f, t[i].file);
 		conf_use_qarb(&f, false);
@@ -214,9 +208,8 @@ static void a_first_device_leaves_three_of_four_nodes_their_quorum(void **state)
 	}
 }
 
-static void wait_for_all_becomes_cold_start(void **state)
+static void wait_for_all_becomes_cold_start(void **)
 {
-	(void)state;
 	conf_begin(&f, NODES "quorum {\n  wait_for_all: 1\n}\n");
 	assert_int_equal(EDIT("san1"), COMMAND_DONE);
 	assert_int_equal(config.policy.cold_start, COLD_START_ALL);
@@ -226,13 +219,12 @@ static void wait_for_all_becomes_cold_start(void **state)
 	assert_int_equal(config.policy.cold_start, COLD_START_ANY);
 }
 
-static void every_file_of_qdevice_is_converted_once(void **state)
+static void every_file_of_qdevice_is_converted_once(void **)
 {
 	static struct config_problems warnings;
 	glob_t found;
 
-	(void)state;
-	assert_int_equal(glob("tests/golden/convert/qdevice-*.conf", 0, NULL, &found), 0);
+	assert_int_equal(glob("tests/golden/convert/qdevice-*.conf", 0, nullptr, &found), 0);
 	for (size_t i = 0; i < found.gl_pathc; i++) {
 		char *first;
 
@@ -251,11 +243,10 @@ static void every_file_of_qdevice_is_converted_once(void **state)
 }
 
 /* A restarted qarbd finds these keys in cmap. */
-static void the_keys_that_qarbd_writes_are_no_strays(void **state)
+static void the_keys_that_qarbd_writes_are_no_strays(void **)
 {
 	static struct config_problems warnings;
 
-	(void)state;
 	conf_begin(&f, NODES "qarb {\n  host_life: 7\n}\n"
 			     "runtime {\n  qarb {\n    wait: 30000\n    grace: 0\n  }\n}\n");
 	assert_int_equal(EDIT("witness:w1"), COMMAND_DONE);
@@ -264,9 +255,8 @@ static void the_keys_that_qarbd_writes_are_no_strays(void **state)
 		assert_null(strstr(warnings.line[k], "has no effect"));
 }
 
-static void a_heuristic_keeps_its_blanks(void **state)
+static void a_heuristic_keeps_its_blanks(void **)
 {
-	(void)state;
 	conf_begin(&f, NODES "quorum {\ndevice {\nmodel: net\nheuristics {\nmode: on\n"
 			     "exec_my-gw: /bin/ping -c1 gw\n}\n}\n}\n");
 	assert_int_equal(EDIT("san1"), COMMAND_DONE);
@@ -275,14 +265,13 @@ static void a_heuristic_keeps_its_blanks(void **state)
 	assert_string_equal(out, "");
 }
 
-static void arbiters_that_stay_are_not_touched(void **state)
+static void arbiters_that_stay_are_not_touched(void **)
 {
 	static const char text[] = NODES
 		"quorum {\nprovider: corosync_votequorum\ndevice {\nmodel: qarb\nqarb {\n"
 		"witness: old\nwitness_key: /k\narbiter {\nw2 {\ntype: witness\nhost: x\n"
 		"key: /x\n}\n}\n}\n}\n}\n";
 
-	(void)state;
 	conf_begin(&f, text);
 	assert_int_equal(EDIT("witness:x:10809/web", "witness:w2.example.org", "witness:[::1]",
 			      "witness:192.0.2.1", "/dev/x", "san-1"),
@@ -297,7 +286,7 @@ static void arbiters_that_stay_are_not_touched(void **state)
 	assert_string_equal(config.arbiter[0].label, "san-1");
 }
 
-static void what_cannot_be_written_is_refused(void **state)
+static void what_cannot_be_written_is_refused(void **)
 {
 	static const struct {
 		const char *arbiter, *words;
@@ -311,7 +300,6 @@ static void what_cannot_be_written_is_refused(void **state)
 		{ "dev/sda", "a path that begins with /", COMMAND_FAILED },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		conf_begin(&f, NODES);
 		refused(EDIT(t[i].arbiter, "witness:w1"), t[i].exit_code, t[i].words);
@@ -338,28 +326,26 @@ static void rests_after(uint32_t rest_ms, const char *first, const char *second)
 	assert_int_equal(conf_has(&f, "totem.seqno_unchanged_const", "5"), rest_ms != 0);
 }
 
-static void a_bucket_has_its_own_rest(void **state)
+static void a_bucket_has_its_own_rest(void **)
 {
-	(void)state;
 	conf_begin(&f, NODES);
-	rests_after(30000, BUCKET, NULL);
-	rests_after(12000, "witness:w1", NULL);
-	rests_after(30000, BUCKET, NULL);
-	rests_after(0, "/dev/sdx", NULL);
+	rests_after(30000, BUCKET, nullptr);
+	rests_after(12000, "witness:w1", nullptr);
+	rests_after(30000, BUCKET, nullptr);
+	rests_after(0, "/dev/sdx", nullptr);
 	rests_after(30000, BUCKET, "witness:w1");
-	rests_after(12000, "witness:w1", NULL);
+	rests_after(12000, "witness:w1", nullptr);
 	rests_after(30000, "witness:w1", BUCKET);
 	conf_set(&f, QARB "rest_ms", "60000");
-	rests_after(60000, BUCKET, NULL);
+	rests_after(60000, BUCKET, nullptr);
 	rest_key_switch_off(&f, "of the profile");
-	rests_after(60000, BUCKET, NULL);
+	rests_after(60000, BUCKET, nullptr);
 }
 
-static void the_interval_for_a_store_goes_with_its_times(void **state)
+static void the_interval_for_a_store_goes_with_its_times(void **)
 {
 	const struct policy fast = { .dead_ms = 750, .timeout_ms = 375, .sync_timeout_ms = 750 };
 
-	(void)state;
 	conf_begin(&f, NODES QARB "dead_ms: 2250\n" QARB "interval_ms: 375\n");
 	conf_set_times(&f, &fast);
 	assert_null(config_find(&f.items, QARB "interval_ms"));

@@ -5,18 +5,16 @@
 
 #define W1 QARB "arbiter.w1."
 
-static void no_arbiter_is_a_valid_waiting_state(void **state)
+static void no_arbiter_is_a_valid_waiting_state(void **)
 {
-	(void)state;
 	drop("quorum.device.qarb.arbiter.san1.type");
 	drop("quorum.device.qarb.arbiter.san1.device");
 	accepted();
 	assert_int_equal(config.policy.arbiter_count, 0);
 }
 
-static void a_disk_may_be_given_flat_by_path_or_label(void **state)
+static void a_disk_may_be_given_flat_by_path_or_label(void **)
 {
-	(void)state;
 	drop("quorum.device.qarb.arbiter.san1.type");
 	drop("quorum.device.qarb.arbiter.san1.device");
 	set(QARB "disk", "/dev/sdz");
@@ -28,9 +26,8 @@ static void a_disk_may_be_given_flat_by_path_or_label(void **state)
 	assert_string_equal(config.arbiter[0].label, "blue");
 }
 
-static void several_arbiters_may_be_given_in_one_line_each(void **state)
+static void several_arbiters_may_be_given_in_one_line_each(void **)
 {
-	(void)state;
 	set(QARB "arbiter_w2", "witness:a,b:7");
 	set(QARB "arbiter_blue", "blue");
 	accepted();
@@ -90,9 +87,8 @@ static void what_is_wrong_with_a_witness_names_the_key(void **state)
 	refused("quorum.device.qarb.witness = a:0:", "the port must be");
 }
 
-static void a_witness_is_a_disk_at_an_address(void **state)
+static void a_witness_is_a_disk_at_an_address(void **)
 {
-	(void)state;
 	drop("quorum.device.qarb.arbiter.san1.type");
 	drop("quorum.device.qarb.arbiter.san1.device");
 	set(QARB "witness", "arbiter.example.org");
@@ -119,11 +115,10 @@ static void a_witness_is_a_disk_at_an_address(void **state)
 	assert_non_null(strstr(problems.line[problems.count - 1], W1 "tls = off: "));
 }
 
-static void a_key_file_is_local_and_may_change_in_a_reload(void **state)
+static void a_key_file_is_local_and_may_change_in_a_reload(void **)
 {
 	static struct config before;
 
-	(void)state;
 	set(QARB "witness", "a");
 	set(W1 "type", "witness");
 	set(W1 "host", "b");
@@ -152,9 +147,8 @@ static void a_key_in_the_place_of_its_file_is_refused_and_not_shown(void **state
 	refused(QARB "witness_key = (hidden):", "only for the key witness");
 }
 
-static void arbiters_are_numbered_by_name_whatever_the_order_of_keys(void **state)
+static void arbiters_are_numbered_by_name_whatever_the_order_of_keys(void **)
 {
-	(void)state;
 	set(QARB "arbiter.alpha.label", "a");
 	set(QARB "arbiter.alpha.type", "disk");
 	accepted();
@@ -168,9 +162,8 @@ static void arbiters_are_numbered_by_name_whatever_the_order_of_keys(void **stat
 	assert_int_equal(config.policy.witnesses, 1U << 2);
 }
 
-static void a_bucket_is_a_disk_at_an_address(void **state)
+static void a_bucket_is_a_disk_at_an_address(void **)
 {
-	(void)state;
 	set("totem.cluster_name", "web");
 	set(QARB "bucket", "s3://votes");
 	set(QARB "arbiter_z", "azure://acct/votes/a/b/");
@@ -192,7 +185,7 @@ static void a_bucket_is_a_disk_at_an_address(void **state)
 	assert_int_equal(config.policy.rest_ms, 0);
 }
 
-static void what_is_wrong_with_a_bucket_names_the_key(void **state)
+static void what_is_wrong_with_a_bucket_names_the_key(void **)
 {
 	static const char *const cases[][2] = {
 		{ "https://votes.s3.amazonaws.com", "must be s3://BUCKET/PREFIX or azure://" },
@@ -208,7 +201,6 @@ static void what_is_wrong_with_a_bucket_names_the_key(void **state)
 		{ "azure://acct/votes/a?region=x", "Azure needs no region" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		set(QARB "bucket", cases[i][0]);
 		refused(QARB "bucket = ", cases[i][1]);
@@ -246,5 +238,5 @@ int main(void)
 				       start),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

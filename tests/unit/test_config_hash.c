@@ -7,7 +7,7 @@
  * does not describe its value. */
 static const struct {
 	const char *key;
-	const char *value; /* NULL: the key is refused */
+	const char *value; /* nullptr: the key is refused */
 	bool local;	   /* nodes may differ in it, as qarb.conf(5) says */
 } every_key[] = {
 	{ "algorithm", "ffsplit", false },
@@ -25,9 +25,9 @@ static const struct {
 	{ "end_consensus", "on", false },
 	{ "disk", "blue", false },
 	{ "witness", "arbiter.example.org", false },
-	{ "witness_key", NULL, true },
+	{ "witness_key", nullptr, true },
 	{ "bucket", "s3://votes/a", false },
-	{ "qnetd", NULL, false },
+	{ "qnetd", nullptr, false },
 	{ "evict", "off", false },
 	{ "evict_after_ms", "60000", false },
 	{ "evict_action", "off", false },
@@ -57,7 +57,7 @@ static const struct {
 
 static uint64_t hash_with(const char *key, const char *value)
 {
-	(void)start(NULL);
+	(void)start(nullptr);
 	set(DEVICE "votes", "1");
 	set(QARB "heuristics.db.program", "true");
 	set(QARB "heuristics.db.score", "3");
@@ -67,17 +67,16 @@ static uint64_t hash_with(const char *key, const char *value)
 	return config.policy.hash;
 }
 
-static void every_key_is_hashed_or_listed_as_local(void **state)
+static void every_key_is_hashed_or_listed_as_local(void **)
 {
 	enum { COUNT = ARRAY_SIZE(every_key) };
 	uint64_t hash = hash_with(QARB "algorithm", "lms");
 
-	(void)state;
 	for (size_t i = 0; i < COUNT; i++) {
 		char key[64];
 
 		(void)snprintf(key, sizeof(key), QARB "%s", every_key[i].key);
-		if (every_key[i].value != NULL &&
+		if (every_key[i].value != nullptr &&
 		    (hash_with(key, every_key[i].value) == hash) != every_key[i].local)
 			fail_msg("%s is %s the hash", key, every_key[i].local ? "in" : "not in");
 	}
@@ -85,8 +84,8 @@ static void every_key_is_hashed_or_listed_as_local(void **state)
 		const char *known = k->name;
 		size_t i = 0;
 
-		if (known == NULL || strncmp(known, QARB, strlen(QARB)) != 0 ||
-		    strchr(known, '*') || (k->member != NULL && k->type != KEY_CUSTOM))
+		if (known == nullptr || strncmp(known, QARB, strlen(QARB)) != 0 ||
+		    strchr(known, '*') || (k->member != nullptr && k->type != KEY_CUSTOM))
 			continue;
 		while (i < COUNT && strcmp(known + strlen(QARB), every_key[i].key) != 0)
 			i++;
@@ -96,9 +95,8 @@ static void every_key_is_hashed_or_listed_as_local(void **state)
 }
 
 /* Otherwise the nodes report each other during an upgrade. 1.0.0 has the same numbers. */
-static void at_the_defaults_the_hash_is_that_of_earlier_releases(void **state)
+static void at_the_defaults_the_hash_is_that_of_earlier_releases(void **)
 {
-	(void)state;
 	set(QARB "outage_ms", "30000");
 	set(QARB "on_loss", "nothing");
 	accepted();
@@ -112,9 +110,8 @@ static void at_the_defaults_the_hash_is_that_of_earlier_releases(void **state)
 }
 
 /* Every hashed key is off its default, so the order of all values counts. */
-static void with_other_values_the_hash_is_that_of_earlier_releases(void **state)
+static void with_other_values_the_hash_is_that_of_earlier_releases(void **)
 {
-	(void)state;
 	set(DEVICE "votes", "1");
 	set(QARB "algorithm", "ffsplit");
 	set(QARB "tie_breaker", "2");
@@ -151,12 +148,11 @@ static void with_other_values_the_hash_is_that_of_earlier_releases(void **state)
 	assert_int_equal(config.policy.hash, 0x42cb73741269ec88U);
 }
 
-static void a_member_is_hashed_unless_its_row_has_the_flag(void **state)
+static void a_member_is_hashed_unless_its_row_has_the_flag(void **)
 {
-	(void)state;
 	FOR_EACH_KEY (k) {
 		/* The hash has its own copy of evict_after_ms. */
-		if (k->member == NULL || (k->type != KEY_NUMBER && k->type != KEY_WORD) ||
+		if (k->member == nullptr || (k->type != KEY_NUMBER && k->type != KEY_WORD) ||
 		    k == &config_keys[KEY_evict_after_ms])
 			continue;
 		accepted();
@@ -167,11 +163,10 @@ static void a_member_is_hashed_unless_its_row_has_the_flag(void **state)
 	}
 }
 
-static void the_hash_differs_only_for_shared_settings(void **state)
+static void the_hash_differs_only_for_shared_settings(void **)
 {
 	uint64_t hash;
 
-	(void)state;
 	accepted();
 	hash = config.policy.hash;
 	set(QARB "arbiter.san1.device", "/dev/other");
@@ -202,5 +197,5 @@ int main(void)
 		cmocka_unit_test_setup(the_hash_differs_only_for_shared_settings, start),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

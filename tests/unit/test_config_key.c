@@ -19,27 +19,26 @@ static void append_words(char *line)
 	bool is_macro = line[0] == '.';
 	char padded[256];
 
-	for (char *w = strtok(line + is_macro, " \n"); w != NULL; w = strtok(NULL, " \n")) {
+	for (char *w = strtok(line + is_macro, " \n"); w != nullptr; w = strtok(nullptr, " \n")) {
 		(void)snprintf(padded, sizeof(padded), " %s ", w);
-		if (!is_macro || strstr(macros, padded) == NULL)
+		if (!is_macro || strstr(macros, padded) == nullptr)
 			(void)snprintf(page + strlen(page), sizeof(page) - strlen(page), " %s", w);
 	}
 }
 
-static int read_page(void **state)
+static int read_page(void **)
 {
 	static const char section[] = "\\& Ns Ar NAME";
 	FILE *f = fopen("doc/man/qarb.conf.5", "re");
 	char line[256];
 
-	(void)state;
-	while (f != NULL && fgets(line, sizeof(line), f) != NULL) {
+	while (f != nullptr && fgets(line, sizeof(line), f) != nullptr) {
 		char *end = page + strlen(page);
 		size_t room = sizeof(page) - strlen(page);
 		char *name = strstr(line, section);
 
 		line[strcspn(line, "\n")] = 0;
-		if (name != NULL) {
+		if (name != nullptr) {
 			const char *rest = name + strlen(section);
 
 			rest += rest[0] != 0 ? strlen(" Ns Ic ") : 0;
@@ -53,12 +52,12 @@ static int read_page(void **state)
 		else
 			append_words(line);
 	}
-	return f != NULL && fclose(f) == 0 && strlen(page) < sizeof(page) - 1 ? 0 : -1;
+	return f != nullptr && fclose(f) == 0 && strlen(page) < sizeof(page) - 1 ? 0 : -1;
 }
 
 static bool is_of_qarb(const struct config_key *k)
 {
-	return k->name != NULL && strncmp(k->name, QARB, strlen(QARB)) == 0;
+	return k->name != nullptr && strncmp(k->name, QARB, strlen(QARB)) == 0;
 }
 
 /* returns: the line of the page that has these words, valid until the next call. */
@@ -68,7 +67,7 @@ static const char *paragraph(const char *words)
 	const char *at = strstr(page, words);
 
 	text[0] = 0;
-	if (at == NULL)
+	if (at == nullptr)
 		fail_msg("qarb.conf(5) lacks '%s'", words);
 	else
 		(void)snprintf(text, sizeof(text), "%.*s", (int)strcspn(at + 1, "\n") + 1, at);
@@ -76,7 +75,8 @@ static const char *paragraph(const char *words)
 }
 
 /* returns: whether the text has these whole words. */
-__attribute__((format(printf, 2, 3))) static bool has(const char *text, const char *format, ...)
+[[gnu::format(printf, 2, 3)]]
+static bool has(const char *text, const char *format, ...)
 {
 	char words[128];
 	va_list ap;
@@ -84,7 +84,7 @@ __attribute__((format(printf, 2, 3))) static bool has(const char *text, const ch
 	va_start(ap, format);
 	(void)vsnprintf(words, sizeof(words), format, ap);
 	va_end(ap);
-	for (const char *at = strstr(text, words); at != NULL; at = strstr(at + 1, words))
+	for (const char *at = strstr(text, words); at != nullptr; at = strstr(at + 1, words))
 		if (!isalnum((unsigned char)at[strlen(words)]) && at[strlen(words)] != '_')
 			return true;
 	return false;
@@ -99,19 +99,18 @@ static void check_number(const struct config_key *k, const char *text)
 		fail_msg("%s: the limits are %u to %u", k->name, k->min, k->max);
 	if (k->fallback >= k->min && !has(text, " Default: %u", k->fallback))
 		fail_msg("%s: the default is %u", k->name, k->fallback);
-	if (k->fallback < k->min && (usual == NULL || isdigit((unsigned char)usual[10])))
+	if (k->fallback < k->min && (usual == nullptr || isdigit((unsigned char)usual[10])))
 		fail_msg("%s: the default is derived", k->name);
 }
 
-static void each_key_has_a_paragraph_with_its_default_and_limits(void **state)
+static void each_key_has_a_paragraph_with_its_default_and_limits(void **)
 {
-	(void)state;
 	assert_true(has(page, "milliseconds, 1 to %d", CONFIG_MS_MAX));
 	FOR_EACH_KEY (k) {
 		char heading[CONFIG_KEY_SIZE];
 		const char *text;
 
-		if (k->name == NULL || (!is_of_qarb(k) && !k->in_policy) ||
+		if (k->name == nullptr || (!is_of_qarb(k) && !k->in_policy) ||
 		    (k->flags & KEY_RESERVED))
 			continue;
 		(void)snprintf(heading, sizeof(heading),
@@ -119,7 +118,7 @@ static void each_key_has_a_paragraph_with_its_default_and_limits(void **state)
 		text = paragraph(heading);
 		if (k->type == KEY_NUMBER)
 			check_number(k, text);
-		for (uint32_t i = k->min; k->words != NULL && i <= k->max; i++)
+		for (uint32_t i = k->min; k->words != nullptr && i <= k->max; i++)
 			if (!has(text, " %s", k->words[i]))
 				fail_msg("%s: the value %s is missing", k->name, k->words[i]);
 		if (k->type == KEY_WORD && !has(text, " Default: %s", k->words[k->fallback]))
@@ -127,11 +126,10 @@ static void each_key_has_a_paragraph_with_its_default_and_limits(void **state)
 	}
 }
 
-static void each_paragraph_has_a_key(void **state)
+static void each_paragraph_has_a_key(void **)
 {
 	uint32_t count = 0;
 
-	(void)state;
 	for (const char *at = strstr(page, "\n.Sh KEYS OF QARB"); at != strstr(page, "\n.Sh QNETD");
 	     at = strchr(at + 1, '\n')) {
 		char name[CONFIG_KEY_SIZE];
@@ -147,15 +145,15 @@ static void each_paragraph_has_a_key(void **state)
 	assert_true(count > 40);
 }
 
-static void the_page_lists_the_local_keys_and_those_that_need_a_restart(void **state)
+static void the_page_lists_the_local_keys_and_those_that_need_a_restart(void **)
 {
-	(void)state;
 	FOR_EACH_KEY (k) {
 		const char *word = is_of_qarb(k) ? k->name + strlen(QARB) : k->name;
 
-		if (word == NULL)
+		if (word == nullptr)
 			continue;
-		if (has(paragraph("To change the arbiters,"), " %s", word) != (k->restart != NULL))
+		if (has(paragraph("To change the arbiters,"), " %s", word) !=
+		    (k->restart != nullptr))
 			fail_msg("%s: does it need a restart?", k->name);
 		if (is_of_qarb(k) && has(paragraph("Nodes may differ in"), " %s", word) !=
 					     ((k->flags & KEY_NOT_HASHED) != 0))
@@ -168,11 +166,10 @@ static void walk(struct codec *l, void *policy)
 	ipcwire_walk_policy(l, policy);
 }
 
-static void each_member_of_the_policy_survives_ipc_and_the_trace(void **state)
+static void each_member_of_the_policy_survives_ipc_and_the_trace(void **)
 {
 	static const struct codec_format format = { "TEST", 1U << IPCWIRE_VERSION, walk };
 
-	(void)state;
 	FOR_EACH_KEY (k) {
 		struct policy sent, got;
 		struct line_codec line;
@@ -208,5 +205,5 @@ int main(void)
 		cmocka_unit_test(each_member_of_the_policy_survives_ipc_and_the_trace),
 	};
 
-	return cmocka_run_group_tests(tests, read_page, NULL);
+	return cmocka_run_group_tests(tests, read_page, nullptr);
 }

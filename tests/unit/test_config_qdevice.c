@@ -30,9 +30,8 @@ static uint32_t warning_count(void)
 	return problems.count;
 }
 
-static void test_the_file_of_pcs_needs_no_change(void **state)
+static void test_the_file_of_pcs_needs_no_change(void **)
 {
-	(void)state;
 	assert_int_equal(warning_count(), 0);
 	assert_true(config.model_net && config.policy.qnetd && config.policy.keep_active);
 	assert_false(config.policy.evict);
@@ -45,9 +44,8 @@ static void test_the_file_of_pcs_needs_no_change(void **state)
 	assert_int_equal(config.policy.dead_ms, 2250);
 }
 
-static void test_the_keys_mean_what_they_meant(void **state)
+static void test_the_keys_mean_what_they_meant(void **)
 {
-	(void)state;
 	drop(DEVICE "votes");
 	set(NET "algorithm", "lms");
 	set(NET "host", "2001:db8::3");
@@ -67,11 +65,10 @@ static void test_the_keys_mean_what_they_meant(void **state)
 }
 
 /* The daemon reads its own times back from cmap, and the file may have those of the old client. */
-static void test_only_a_longer_timeout_of_the_file_counts(void **state)
+static void test_only_a_longer_timeout_of_the_file_counts(void **)
 {
 	struct config before;
 
-	(void)state;
 	accepted();
 	before = config;
 	set(DEVICE "timeout", "500");
@@ -85,11 +82,10 @@ static void test_only_a_longer_timeout_of_the_file_counts(void **state)
 	assert_int_equal(config.policy.sync_timeout_ms, 8000);
 }
 
-static void test_a_survivor_keeps_quorum_or_the_token_is_named(void **state)
+static void test_a_survivor_keeps_quorum_or_the_token_is_named(void **)
 {
 	static const char *const tokens[] = { "10000", "3000", "1000", "500" };
 
-	(void)state;
 	for (size_t i = 0; i < sizeof(tokens) / sizeof(tokens[0]); i++) {
 		set("totem.token", tokens[i]);
 		accepted();
@@ -104,11 +100,10 @@ static void test_a_survivor_keeps_quorum_or_the_token_is_named(void **state)
 	assert_non_null(strstr(problems.line[0], "the survivor loses quorum"));
 }
 
-static void test_a_named_arbiter_replaces_the_qnetd(void **state)
+static void test_a_named_arbiter_replaces_the_qnetd(void **)
 {
 	static struct config before;
 
-	(void)state;
 	set(QARB "witness", "fourth");
 	set(QARB "algorithm", "ffsplit");
 	set(DEVICE "timeout", "1125");
@@ -127,11 +122,10 @@ static void test_a_named_arbiter_replaces_the_qnetd(void **state)
 	assert_int_equal(config_reload_check(&before, &config, &problems), RC_REFUSED);
 }
 
-static void test_all_heuristics_must_pass(void **state)
+static void test_all_heuristics_must_pass(void **)
 {
 	const struct check_config *k = config.heuristics.check;
 
-	(void)state;
 	set(EXEC "exec_ping", "/bin/ping -c 1 \"the gateway\"");
 	set(EXEC "exec_file", "usr/bin/test -f /it's");
 	set(EXEC "exec_link", "/bin/true");
@@ -181,9 +175,8 @@ static void test_a_wrong_key_is_named(void **state)
 	}
 }
 
-static void test_three_nodes_need_a_witness(void **state)
+static void test_three_nodes_need_a_witness(void **)
 {
-	(void)state;
 	set("nodelist.node.2.nodeid", "3");
 	refused("nodelist.node = (3 nodes)", "qarbctl setup witness:");
 }
@@ -194,16 +187,17 @@ static void test_the_serving_node_wins_unless_the_file_chooses(void **state)
 		const char *tie_breaker, *workload;
 		bool automatic;
 	} rows[] = {
-		{ NULL, NULL, true },	{ "lowest", NULL, true },    { "highest", NULL, false },
-		{ "1", NULL, false },	{ "highest", "auto", true }, { NULL, "agent", false },
-		{ NULL, "off", false },
+		{ nullptr, nullptr, true },    { "lowest", nullptr, true },
+		{ "highest", nullptr, false }, { "1", nullptr, false },
+		{ "highest", "auto", true },   { nullptr, "agent", false },
+		{ nullptr, "off", false },
 	};
 
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		(void)start_net(state);
-		if (rows[i].tie_breaker != NULL)
+		if (rows[i].tie_breaker != nullptr)
 			set(NET "tie_breaker", rows[i].tie_breaker);
-		if (rows[i].workload != NULL)
+		if (rows[i].workload != nullptr)
 			set(QARB "workload", rows[i].workload);
 		accepted();
 		assert_int_equal(config.policy.workload_auto, rows[i].automatic);
@@ -215,8 +209,8 @@ static void test_a_missing_id_is_derived_as_by_corosync(void **state)
 	static const char *const rows[][4] = {
 		{ "udpu", "no", "192.0.2.1", "3221225985" },
 		{ "udp", "yes", "192.0.2.1", "1073742337" },
-		{ "udpu", "no", "2001:db8::1", NULL },
-		{ "knet", "no", "192.0.2.1", NULL },
+		{ "udpu", "no", "2001:db8::1", nullptr },
+		{ "knet", "no", "192.0.2.1", nullptr },
 	};
 
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
@@ -226,7 +220,7 @@ static void test_a_missing_id_is_derived_as_by_corosync(void **state)
 		set("totem.clear_node_high_bit", rows[i][1]);
 		set("nodelist.node.0.ring0_addr", rows[i][2]);
 		config_derive_node_ids(&items);
-		if (rows[i][3] != NULL)
+		if (rows[i][3] != nullptr)
 			assert_string_equal(config_find(&items, "nodelist.node.0.nodeid"),
 					    rows[i][3]);
 		else
@@ -234,12 +228,11 @@ static void test_a_missing_id_is_derived_as_by_corosync(void **state)
 	}
 }
 
-static void test_heuristics_are_as_many_and_as_long_as_for_qdevice(void **state)
+static void test_heuristics_are_as_many_and_as_long_as_for_qdevice(void **)
 {
 	const struct check_config *k = config.heuristics.check;
 	char key[CONFIG_KEY_SIZE], command[481] = "/bin/echo \"";
 
-	(void)state;
 	memset(command + strlen(command), '\'', sizeof(command) - 1 - strlen(command));
 	command[sizeof(command) - 2] = '"';
 	set(EXEC "mode", "on");
@@ -271,5 +264,5 @@ int main(void)
 		cmocka_unit_test(test_a_missing_id_is_derived_as_by_corosync),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

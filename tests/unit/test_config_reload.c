@@ -3,11 +3,10 @@
 #include "config/config.h"
 #include "fixture_config.h"
 
-static void a_reload_changes_choices_times_and_nodes_and_not_the_arbiters(void **state)
+static void a_reload_changes_choices_times_and_nodes_and_not_the_arbiters(void **)
 {
 	static struct config now;
 
-	(void)state;
 	assert_int_equal(config_parse(&items, &now, &problems), RC_OK);
 	set(QARB "tie_breaker", "highest");
 	set("nodelist.node.2.nodeid", "3");
@@ -48,7 +47,7 @@ static void a_reload_refuses_what_needs_a_restart_by_key_and_reason(void **state
 		start(state);
 		assert_int_equal(config_parse(&items, &now, &problems), RC_OK);
 		set(bad[i][0], bad[i][1]);
-		if (strstr(bad[i][0], "san0") != NULL)
+		if (strstr(bad[i][0], "san0") != nullptr)
 			set(QARB "arbiter.san0.device", "/dev/b");
 		accepted();
 		assert_int_equal(config_reload_check(&now, &config, &problems), RC_REFUSED);
@@ -57,11 +56,10 @@ static void a_reload_refuses_what_needs_a_restart_by_key_and_reason(void **state
 	}
 }
 
-static void what_corosync_takes_of_a_refused_reload_is_followed(void **state)
+static void what_corosync_takes_of_a_refused_reload_is_followed(void **)
 {
 	static struct config now;
 
-	(void)state;
 	assert_int_equal(config_parse(&items, &now, &problems), RC_OK);
 	set(QARB "dead_ms", "1");
 	assert_false(config_follow_corosync(&items, &now, false, &config));
@@ -93,11 +91,10 @@ static void what_corosync_takes_of_a_refused_reload_is_followed(void **state)
 }
 
 /* With a long token, the default of evict_after_ms is not the value that is hashed. */
-static void the_hash_returns_when_a_refused_reload_restores_the_times(void **state)
+static void the_hash_returns_when_a_refused_reload_restores_the_times(void **)
 {
 	static struct config first, second;
 
-	(void)state;
 	set("totem.token", "30000");
 	assert_int_equal(config_parse(&items, &first, &problems), RC_OK);
 	set(QARB "priority", "100");
@@ -109,11 +106,10 @@ static void the_hash_returns_when_a_refused_reload_restores_the_times(void **sta
 }
 
 /* The map has lost keys, so it is unknown which times votequorum uses. */
-static void after_a_reload_that_corosync_refused_the_longer_times_count(void **state)
+static void after_a_reload_that_corosync_refused_the_longer_times_count(void **)
 {
 	static struct config now;
 
-	(void)state;
 	set(DEVICE "timeout", "20000");
 	set(DEVICE "sync_timeout", "25000");
 	assert_int_equal(config_parse(&items, &now, &problems), RC_OK);
@@ -146,5 +142,5 @@ int main(void)
 				       start),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

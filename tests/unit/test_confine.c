@@ -45,19 +45,22 @@ static struct lacks {
 struct passwd *__wrap_fgetpwent(FILE *f);
 int __real_seccomp_load(scmp_filter_ctx filter);
 int __wrap_seccomp_load(scmp_filter_ctx filter);
-void __wrap_decider_run(struct shm *shm) __attribute__((alias("report_rights")));
-void __wrap_voter_run(struct shm *shm) __attribute__((alias("report_rights")));
-void __wrap_service_run(struct shm *shm) __attribute__((alias("report_rights")));
-void __wrap_checker_run(struct shm *shm) __attribute__((alias("report_rights")));
+[[gnu::alias("report_rights")]]
+void __wrap_decider_run(struct shm *shm);
+[[gnu::alias("report_rights")]]
+void __wrap_voter_run(struct shm *shm);
+[[gnu::alias("report_rights")]]
+void __wrap_service_run(struct shm *shm);
+[[gnu::alias("report_rights")]]
+void __wrap_checker_run(struct shm *shm);
 void __wrap_worker_run(struct shm *shm, uint32_t index);
 
-struct passwd *__wrap_fgetpwent(FILE *f)
+struct passwd *__wrap_fgetpwent(FILE *)
 {
 	static char name[] = "qarbd";
 	static struct passwd user = { .pw_name = name, .pw_uid = USER_ID, .pw_gid = USER_ID };
 
-	(void)f;
-	return lacks.user ? NULL : &user;
+	return lacks.user ? nullptr : &user;
 }
 
 int __wrap_seccomp_load(scmp_filter_ctx filter)
@@ -79,16 +82,15 @@ static void report_rights(struct shm *shm)
 		rights |= IS_ROOT;
 	if (mprotect(shm->guarded, SHM_GUARDED_SIZE, PROT_READ | PROT_WRITE) == 0)
 		rights |= WRITES_CONFIG;
-	if (execl("/nonexistent", "nothing", (char *)NULL) != 0 && errno == ENOENT)
+	if (execl("/nonexistent", "nothing", nullptr) != 0 && errno == ENOENT)
 		rights |= EXECUTES;
 	if (setuid(USER_ID + 1) == 0)
 		rights |= CHANGES_USER;
 	_exit(rights);
 }
 
-void __wrap_worker_run(struct shm *shm, uint32_t index)
+void __wrap_worker_run(struct shm *shm, uint32_t)
 {
-	(void)index;
 	/* The configuration was published after confine_prepare(). */
 	if (LATEST_COUNT(&shm->config) != 0)
 		report_rights(shm);
@@ -98,7 +100,7 @@ void __wrap_worker_run(struct shm *shm, uint32_t index)
 static uint32_t drop_capabilities(uint32_t dropped)
 {
 	struct __user_cap_header_struct header = { .version = _LINUX_CAPABILITY_VERSION_3 };
-	struct __user_cap_data_struct has[_LINUX_CAPABILITY_U32S_3] = { 0 };
+	struct __user_cap_data_struct has[_LINUX_CAPABILITY_U32S_3] = {};
 
 	assert_int_equal(syscall(SYS_capget, &header, has), 0);
 	has[0].permitted = has[0].effective &= ~dropped;
@@ -153,16 +155,15 @@ static unsigned count_lines_with(const char *words)
 
 	for (uint32_t i = 0; i < PROC_COUNT; i++)
 		while (queue_take(&m->log_lines[i].queue, &line, sizeof(line)) != 0)
-			count += strstr(line.text, words) != NULL;
+			count += strstr(line.text, words) != nullptr;
 	return count;
 }
 
-static void each_child_keeps_only_what_it_needs(void **state)
+static void each_child_keeps_only_what_it_needs(void **)
 {
-	(void)state;
 	if (!can_confine())
 		skip_because("needs all rights of root, and seccomp");
-	lacks = (struct lacks){ 0 };
+	lacks = (struct lacks){};
 	assert_int_equal(rights_of(PROC_CHECKS, "witness:a"), UNCONFINED);
 	assert_int_equal(rights_of(PROC_DECIDER, "witness:a"), AS_ROOT | WRITES_CONFIG);
 	assert_int_equal(rights_of(PROC_VOTER, "witness:a"), AS_ROOT | WRITES_CONFIG);
@@ -174,7 +175,7 @@ static void each_child_keeps_only_what_it_needs(void **state)
 	assert_int_equal(count_lines_with("confined"), 0);
 }
 
-static void a_step_that_cannot_be_taken_is_logged_once_and_left_out(void **state)
+static void a_step_that_cannot_be_taken_is_logged_once_and_left_out(void **)
 {
 	static const struct {
 		struct lacks lacks;
@@ -190,7 +191,6 @@ static void a_step_that_cannot_be_taken_is_logged_once_and_left_out(void **state
 		{ { .capabilities = 1U << CAP_SETUID }, AS_ROOT, "stay root" },
 	};
 
-	(void)state;
 	if (!can_confine())
 		skip_because("needs all rights of root, and seccomp");
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
@@ -207,5 +207,5 @@ int main(void)
 		cmocka_unit_test(a_step_that_cannot_be_taken_is_logged_once_and_left_out),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -28,7 +28,7 @@ int __wrap_getsockopt(int fd, int level, int name, void *value, socklen_t *size)
 int __wrap_getaddrinfo(const char *host, const char *service, const struct addrinfo *hints,
 		       struct addrinfo **list)
 {
-	if (strstr(host, ".test") == NULL)
+	if (strstr(host, ".test") == nullptr)
 		return __real_getaddrinfo(host, service, hints, list);
 	lookups++;
 	if (names_fail || strcmp(host, "none.test") == 0)
@@ -57,12 +57,12 @@ int __wrap_getsockopt(int fd, int level, int name, void *value, socklen_t *size)
 /* The witness has let us in, and has no disk yet. */
 static void connects(const char *host, uint32_t port)
 {
-	refused(disk("dump", target(host, port), NULL), 1, "no quorum disk");
+	refused(disk("dump", target(host, port), nullptr), 1, "no quorum disk");
 }
 
 static void fails(const char *host, uint32_t port, enum arbiter_failure failure, const char *cause)
 {
-	refused(disk("dump", target(host, port), NULL), 1, cause);
+	refused(disk("dump", target(host, port), nullptr), 1, cause);
 	assert_int_equal(access_failure(), failure);
 }
 
@@ -93,11 +93,10 @@ static uint32_t serve_certificate(const char *state, const char *name, int days,
 	return serve_witness(state, option);
 }
 
-static void a_certificate_must_name_the_configured_host(void **state)
+static void a_certificate_must_name_the_configured_host(void **)
 {
 	uint32_t port = serve_certificate("w", "third.test", 100, LOOPBACK);
 
-	(void)state;
 	lookups = 0;
 	connects("third.test", port);
 	assert_int_equal(lookups, 1);
@@ -109,35 +108,32 @@ static void a_certificate_must_name_the_configured_host(void **state)
 	      "the certificate of the witness does not name the configured host");
 }
 
-static void a_certificate_for_the_address_works_as_in_earlier_releases(void **state)
+static void a_certificate_for_the_address_works_as_in_earlier_releases(void **)
 {
-	uint32_t port = serve_certificate("w", NULL, 100, LOOPBACK);
+	uint32_t port = serve_certificate("w", nullptr, 100, LOOPBACK);
 
-	(void)state;
 	connects("127.0.0.1", port);
 	connects("third.test", port);
 }
 
 /* qarbd reads its files again after a failed handshake, and then reports that failure. */
-static void reading_certificates_keeps_the_reason_of_an_earlier_failure(void **state)
+static void reading_certificates_keeps_the_reason_of_an_earlier_failure(void **)
 {
 	struct witness_address address;
 	struct credentials c;
 	char why[KEYFILE_WHY_SIZE] = "expired";
 
-	(void)state;
 	(void)serve_certificate("w", "third.test", 100, LOOPBACK);
 	assert_null(witnessaddr_parse("witness:third.test/demo", &address));
 	assert_true(credentials_load(&c, node_keys, "", &address, why));
 	assert_string_equal(why, "expired");
 }
 
-static void each_fault_of_a_certificate_is_named(void **state)
+static void each_fault_of_a_certificate_is_named(void **)
 {
 	uint32_t expired = serve_certificate("old", "third.test", -1, LOOPBACK);
 	uint32_t port = serve_certificate("w", "third.test", 100, LOOPBACK);
 
-	(void)state;
 	fails("third.test", expired, FAILURE_BAD_CERTIFICATE,
 	      "the certificate of the witness has expired");
 	save_issued("node/client", &other_ca, "node1", 100);
@@ -157,11 +153,10 @@ static void each_fault_of_a_certificate_is_named(void **state)
 	fails("third.test", port, FAILURE_BAD_CERTIFICATE, "client-key.pem: No such file");
 }
 
-static void an_invalid_file_of_the_authority_is_named(void **state)
+static void an_invalid_file_of_the_authority_is_named(void **)
 {
 	uint32_t port = serve_certificate("w", "third.test", 100, LOOPBACK);
 
-	(void)state;
 	save("node/ca-crl.pem", "-----BEGIN X509 CRL-----\nAAAA\n-----END X509 CRL-----\n");
 	fails("third.test", port, FAILURE_BAD_CERTIFICATE, "this node's ca-crl.pem is invalid");
 	save("node/ca-cert.pem", "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n");
@@ -170,15 +165,14 @@ static void an_invalid_file_of_the_authority_is_named(void **state)
 
 /* ---- keys ---- */
 
-static void sides_that_are_set_up_differently_are_told_so(void **state)
+static void sides_that_are_set_up_differently_are_told_so(void **)
 {
-	uint32_t certificate = serve_certificate("c", NULL, 100, LOOPBACK);
+	uint32_t certificate = serve_certificate("c", nullptr, 100, LOOPBACK);
 	uint32_t key = serve_key("k", KEY_A, LOOPBACK);
 	char port_word[32];
 	const char *const plain[] = { "nbdkit",	 "-f",	      "-i",   "127.0.0.1",
-				      port_word, "--tls=off", "null", NULL };
+				      port_word, "--tls=off", "null", nullptr };
 
-	(void)state;
 	fails("127.0.0.1", key, FAILURE_BAD_KEY,
 	      "the witness uses keys, but this node has a certificate");
 	save("node/keys.psk", KEY_A);
@@ -188,11 +182,10 @@ static void sides_that_are_set_up_differently_are_told_so(void **state)
 	      "the witness runs without TLS");
 }
 
-static void a_rejected_key_is_named_with_its_file(void **state)
+static void a_rejected_key_is_named_with_its_file(void **)
 {
 	uint32_t port = serve_key("w", KEY_A, LOOPBACK);
 
-	(void)state;
 	fails("third.test", port, FAILURE_NO_KEY, "as third.test.psk or keys.psk");
 	save("node/keys.psk",
 	     "\xef\xbb\xbf# the witness\r\n\r\n a:00112233445566778899AABBCCDDEEFF \r\n");
@@ -211,14 +204,13 @@ static void a_rejected_key_is_named_with_its_file(void **state)
 	fails("third.test", port, FAILURE_BAD_KEY, "this node's key is shorter than 8 digits");
 }
 
-static void three_witnesses_have_three_keys(void **state)
+static void three_witnesses_have_three_keys(void **)
 {
 	uint32_t ports[] = { serve_key("a", KEY_A, LOOPBACK), serve_key("b", KEY_B, LOOPBACK),
 			     serve_key("c", KEY_C, LOOPBACK) };
 	static const char *const hosts[] = { "a.test", "127.0.0.1", "c.test" };
 	char text[2048], config[2 * BLKDEV_PATH_SIZE];
 
-	(void)state;
 	save("elsewhere", KEY_A);
 	save("node/a.test.psk", KEY_C);
 	save("node/b.test.psk", KEY_B);
@@ -233,22 +225,22 @@ static void three_witnesses_have_three_keys(void **state)
 	(void)snprintf(config, sizeof(config), "%s", test_path("corosync.conf"));
 	for (int i = 0; i < 3; i++) {
 		if (disk("init", "--label", "w", "--config", config, target(hosts[i], ports[i]),
-			 NULL) != 0)
+			 nullptr) != 0)
 			fail_msg("%s", err);
 	}
 	assert_int_equal(unlink(test_path("elsewhere")), 0);
-	refused(disk("init", "--label", "w", "--config", config, target(hosts[0], ports[0]), NULL),
+	refused(disk("init", "--label", "w", "--config", config, target(hosts[0], ports[0]),
+		     nullptr),
 		1, "elsewhere: No such file");
 }
 
 /* ---- names and paths ---- */
 
-static void a_name_keeps_its_addresses_while_its_lookup_fails(void **state)
+static void a_name_keeps_its_addresses_while_its_lookup_fails(void **)
 {
-	struct net_hosts hosts = { 0 };
+	struct net_hosts hosts = {};
 	struct witness_address a;
 
-	(void)state;
 	assert_null(witnessaddr_parse("witness:many.test,127.0.0.3", &a));
 	for (int i = 0; i < 2; i++) {
 		names_fail = i == 1;
@@ -263,11 +255,10 @@ static void a_name_keeps_its_addresses_while_its_lookup_fails(void **state)
 	fails("none.test", 1, FAILURE_NO_NAME, "host none.test: no such name");
 }
 
-static void the_address_that_got_furthest_gives_the_cause(void **state)
+static void the_address_that_got_furthest_gives_the_cause(void **)
 {
 	uint32_t port = serve_key("w", KEY_A, LOOPBACK);
 
-	(void)state;
 	save("node/keys.psk", KEY_A);
 	connects("many.test,127.0.0.1", port);
 	save("node/keys.psk", KEY_B);
@@ -303,16 +294,15 @@ static bool continue_server(void *context)
 	return ++*ticks == 8 && kill(servers[0], SIGCONT) != 0;
 }
 
-static void the_time_for_the_handshake_follows_the_round_trip(void **state)
+static void the_time_for_the_handshake_follows_the_round_trip(void **)
 {
 	uint32_t port = serve_key("w", KEY_A, LOOPBACK);
-	struct witness w = { 0 };
+	struct witness w = {};
 	enum rc rc;
 
-	(void)state;
 	assert_int_equal(kill(servers[0], SIGSTOP), 0);
-	assert_int_equal(waitpid(servers[0], NULL, WUNTRACED), servers[0]);
-	assert_int_equal(dial(&w, port, 100, NULL), RC_NOTFOUND);
+	assert_int_equal(waitpid(servers[0], nullptr, WUNTRACED), servers[0]);
+	assert_int_equal(dial(&w, port, 100, nullptr), RC_NOTFOUND);
 	assert_non_null(strstr(w.why, "although the port is open: the witness hangs"));
 	assert_int_equal(w.failure, FAILURE_NO_ANSWER);
 	slow_rtt_ms = 1000;
@@ -322,7 +312,7 @@ static void the_time_for_the_handshake_follows_the_round_trip(void **state)
 	witness_close(&w);
 }
 
-static void the_loss_of_large_packets_is_named(void **state)
+static void the_loss_of_large_packets_is_named(void **)
 {
 	static struct sock_filter only_small[] = { BPF_STMT(BPF_LD | BPF_W | BPF_LEN, 0),
 						   BPF_JUMP(BPF_JMP | BPF_JGT | BPF_K, 1200, 0, 1),
@@ -330,10 +320,9 @@ static void the_loss_of_large_packets_is_named(void **state)
 						   BPF_STMT(BPF_RET | BPF_K, UINT32_MAX) };
 	const struct sock_fprog filter = { ARRAY_SIZE(only_small), only_small };
 	static uint8_t head[HEADWIRE_SLOT_OFFSET];
-	struct witness w = { 0 };
+	struct witness w = {};
 
-	(void)state;
-	assert_int_equal(dial(&w, serve_key("w", KEY_A, LOOPBACK), 5000, NULL), RC_OK);
+	assert_int_equal(dial(&w, serve_key("w", KEY_A, LOOPBACK), 5000, nullptr), RC_OK);
 	if (setsockopt(nbd_aio_get_fd(w.nbd), SOL_SOCKET, SO_ATTACH_FILTER, &filter,
 		       sizeof(filter)) != 0) {
 		int error = errno;
@@ -344,7 +333,7 @@ static void the_loss_of_large_packets_is_named(void **state)
 	/* Probes follow the request, and their small replies show the gap. */
 	witness_send(&w,
 		     &(struct witness_request){ .part[REQUEST_READ] = { head, sizeof(head), 0 } });
-	for (int i = 0; i < 100 && strstr(w.why, "large ones are lost") == NULL; i++)
+	for (int i = 0; i < 100 && strstr(w.why, "large ones are lost") == nullptr; i++)
 		assert_int_equal(witness_wait(&w, 50), RC_TIMEOUT);
 	assert_non_null(strstr(w.why, "large ones are lost; check the MTU"));
 	assert_int_equal(w.failure, FAILURE_LARGE_PACKETS);
@@ -355,12 +344,11 @@ static int listener, accepted;
 static const char *greeting;
 
 /* Send the greeting, and then nothing more. */
-static bool greet(void *context)
+static bool greet(void *)
 {
-	(void)context;
 	if (accepted >= 0)
 		return false;
-	accepted = accept(listener, NULL, NULL);
+	accepted = accept(listener, nullptr, nullptr);
 	return write(accepted, greeting, strlen(greeting)) < 0 || shutdown(accepted, SHUT_WR) != 0;
 }
 
@@ -368,7 +356,7 @@ static void expect_from_greeting(const char *text, enum arbiter_failure failure,
 {
 	struct sockaddr_in a = { .sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK) };
 	socklen_t size = sizeof(a);
-	struct witness w = { 0 };
+	struct witness w = {};
 
 	greeting = text;
 	accepted = -1;
@@ -376,21 +364,20 @@ static void expect_from_greeting(const char *text, enum arbiter_failure failure,
 	assert_true(bind(listener, (struct sockaddr *)&a, size) == 0 && listen(listener, 1) == 0 &&
 		    getsockname(listener, (struct sockaddr *)&a, &size) == 0);
 	assert_int_equal(dial(&w, ntohs(a.sin_port), 60000, greet), RC_NOTFOUND);
-	if (w.failure != failure || strstr(w.why, cause) == NULL)
+	if (w.failure != failure || strstr(w.why, cause) == nullptr)
 		fail_msg("not '%s': %s", cause, w.why);
 	(void)close(accepted);
 	(void)close(listener);
 }
 
-static void a_server_that_is_no_witness_is_named(void **state)
+static void a_server_that_is_no_witness_is_named(void **)
 {
-	(void)state;
 	expect_from_greeting("SSH-2.0-another_service\r\n", FAILURE_NOT_A_WITNESS,
 			     "the server is not a witness");
 	expect_from_greeting("", FAILURE_REFUSED, "the server closed the connection");
 }
 
-static void the_reason_of_a_refusal_is_shown_as_plain_text(void **state)
+static void the_reason_of_a_refusal_is_shown_as_plain_text(void **)
 {
 	char port_word[32], address[64];
 	const char *const argv[] = { "nbdkit",
@@ -402,28 +389,26 @@ static void the_reason_of_a_refusal_is_shown_as_plain_text(void **state)
 				     "--filter=exportname",
 				     "null",
 				     "exportdesc=fixed:refused: too\n\033[2Jmany %s",
-				     NULL };
+				     nullptr };
 
-	(void)state;
 	(void)snprintf(address, sizeof(address), "witness:127.0.0.1:%u/demo?tls=off",
 		       serve(argv, port_word));
-	refused(disk("dump", address, NULL), 1, ": the witness refuses: too??[2Jmany %s\n");
+	refused(disk("dump", address, nullptr), 1, ": the witness refuses: too??[2Jmany %s\n");
 	assert_int_equal(access_failure(), FAILURE_REFUSED);
 }
 
 /* This test runs last, because it leaves the process without a network. */
-static void ipv6_works_with_keys_and_with_certificates(void **state)
+static void ipv6_works_with_keys_and_with_certificates(void **)
 {
 	static const char *const hosts[] = { "[::1]", "six.test", "[fe80::1%lo]" };
 	uint32_t ports[2];
 
-	(void)state;
 	/* NOLINTNEXTLINE(cert-env33-c): a fixed command */
 	if (!isolate_network() || system("ip address add fe80::1/64 dev lo nodad && "
 					 "ip address add 2001:db8::1/128 dev lo nodad") != 0)
 		skip_because("needs a network namespace with IPv6");
-	ports[0] = serve_certificate("c", NULL, 100, NULL);
-	ports[1] = serve_key("k", KEY_A, NULL);
+	ports[0] = serve_certificate("c", nullptr, 100, nullptr);
+	ports[1] = serve_key("k", KEY_A, nullptr);
 	for (size_t i = 0; i < ARRAY_SIZE(hosts); i++)
 		connects(hosts[i], ports[0]);
 	fails("[2001:db8::1]", ports[0], FAILURE_BAD_CERTIFICATE,
@@ -443,8 +428,8 @@ static void ipv6_works_with_keys_and_with_certificates(void **state)
 
 static int begin_all(void **state)
 {
-	ca = issue(NULL, "ca", 100);
-	other_ca = issue(NULL, "other", 100);
+	ca = issue(nullptr, "ca", 100);
+	other_ca = issue(nullptr, "other", 100);
 	return make_folder(state);
 }
 

@@ -19,7 +19,7 @@ static const char *load(const char *path)
 	FILE *f = fopen(path, "re");
 
 	text[0] = 0;
-	if (f == NULL)
+	if (f == nullptr)
 		return text;
 	text[fread(text, 1, sizeof(text) - 1, f)] = 0;
 	(void)fclose(f);
@@ -34,16 +34,17 @@ static void complete(const char *path, const char *section)
 	const char *quorum = strstr(old, "\nquorum {");
 	int n;
 
-	if (quorum != NULL) {
+	if (quorum != nullptr) {
 		n = snprintf(whole, sizeof(whole), "%.*s\n", (int)(quorum - old), old);
 	} else {
 		n = snprintf(whole, sizeof(whole),
 			     "totem {\n version: 2\n cluster_name: demo\n}\nnodelist {\n");
-		for (int i = 1; i <= (strstr(old, "node3") != NULL ? 3 : 2); i++)
+		for (int i = 1; i <= (strstr(old, "node3") != nullptr ? 3 : 2); i++)
 			n += snprintf(
 				whole + n, sizeof(whole) - (size_t)n,
 				" node {\n  nodeid: %d\n  name: node%d\n  quorum_votes: %d\n }\n",
-				i, i, strstr(old, "nodeid=\"1\" votes=\"3\"") == NULL ? 1 : 4 - i);
+				i, i,
+				strstr(old, "nodeid=\"1\" votes=\"3\"") == nullptr ? 1 : 4 - i);
 		n += snprintf(whole + n, sizeof(whole) - (size_t)n, "}\n");
 	}
 	(void)snprintf(whole + n, sizeof(whole) - (size_t)n, "%s", section);
@@ -55,11 +56,11 @@ static void check_sample(const char *path)
 	char expected[BLKDEV_PATH_SIZE];
 	static char printed[OUTPUT_SIZE];
 
-	if (call(convert_main, "convert", path, NULL) != COMMAND_DONE)
+	if (call(convert_main, "convert", path, nullptr) != COMMAND_DONE)
 		fail_msg("%s: %s", path, err);
 	memcpy(printed, out, sizeof(printed));
 	(void)snprintf(expected, sizeof(expected), "%.*s.expected", (int)(strlen(path) - 5), path);
-	if (getenv("UPDATE") != NULL) {
+	if (getenv("UPDATE") != nullptr) {
 		FILE *f = fopen(expected, "we");
 
 		assert_non_null(f);
@@ -69,22 +70,21 @@ static void check_sample(const char *path)
 	if (strcmp(load(expected), printed) != 0)
 		fail_msg("%s differs from %s:\n%s", path, expected, printed);
 	complete(path, printed);
-	if (call(check_main, "check", "--sbd=/dev/null", "-c", conf, NULL) != COMMAND_DONE)
+	if (call(check_main, "check", "--sbd=/dev/null", "-c", conf, nullptr) != COMMAND_DONE)
 		fail_msg("%s: what is printed is refused: %s", path, err);
 	/* Some warnings are not caused by the conversion: those about the nodes, about a
 	 * tie_breaker that names a node, and about programs that this machine lacks. */
-	for (const char *at = strstr(out, "warning: quorum"); at != NULL;
+	for (const char *at = strstr(out, "warning: quorum"); at != nullptr;
 	     at = strstr(at + 1, "warning: quorum"))
-		if (strstr(at, "tie_breaker") == NULL && strstr(at, "on this node") == NULL)
+		if (strstr(at, "tie_breaker") == nullptr && strstr(at, "on this node") == nullptr)
 			fail_msg("%s: what is printed is warned of: %s", path, at);
 }
 
-static void every_form_becomes_a_good_configuration(void **state)
+static void every_form_becomes_a_good_configuration(void **)
 {
 	glob_t found;
 
-	(void)state;
-	assert_int_equal(glob(SAMPLES "*.conf", 0, NULL, &found), 0);
+	assert_int_equal(glob(SAMPLES "*.conf", 0, nullptr, &found), 0);
 	assert_true(found.gl_pathc >= 15);
 	for (size_t i = 0; i < found.gl_pathc; i++)
 		check_sample(found.gl_pathv[i]);
@@ -98,7 +98,7 @@ static void convert_qdevice_lines(const char *device, const char *heuristics)
 		       "quorum {\ndevice {\nmodel: net\n%s\nheuristics {\n%s\n}\n}\n}\n", device,
 		       heuristics);
 	write_conf(text);
-	assert_int_equal(call(convert_main, "convert", conf, NULL), COMMAND_DONE);
+	assert_int_equal(call(convert_main, "convert", conf, nullptr), COMMAND_DONE);
 }
 
 /* returns: whether the only check of the section in `out` passes. */
@@ -109,13 +109,13 @@ static bool converted_check_passes(void)
 	memcpy(section, out, sizeof(section));
 	complete("/dev/null", section);
 	(void)call(heuristics_main, "heuristics", "--run", "--output-as=json", "--config", conf,
-		   NULL);
-	if (strstr(out, "\"passes\"") == NULL)
+		   nullptr);
+	if (strstr(out, "\"passes\"") == nullptr)
 		fail_msg("no check was run:\n%s%s%s", section, out, err);
-	return strstr(out, "\"passes\": true") != NULL;
+	return strstr(out, "\"passes\": true") != nullptr;
 }
 
-static void a_command_of_qdevice_keeps_its_words(void **state)
+static void a_command_of_qdevice_keeps_its_words(void **)
 {
 	static const struct {
 		const char *command;
@@ -134,7 +134,6 @@ static void a_command_of_qdevice_keeps_its_words(void **state)
 	};
 	char lines[256];
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		(void)snprintf(lines, sizeof(lines), "mode: on\nexec_a: %s", t[i].command);
 		convert_qdevice_lines("", lines);
@@ -143,7 +142,7 @@ static void a_command_of_qdevice_keeps_its_words(void **state)
 	}
 }
 
-static void a_command_of_qdevice_keeps_its_times(void **state)
+static void a_command_of_qdevice_keeps_its_times(void **)
 {
 	static const struct {
 		const char *device, *heuristics;
@@ -159,25 +158,23 @@ static void a_command_of_qdevice_keeps_its_times(void **state)
 	};
 	char lines[256];
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		(void)snprintf(lines, sizeof(lines), "%s\nexec_a: /bin/true", t[i].heuristics);
 		convert_qdevice_lines(t[i].device, lines);
 		(void)snprintf(lines, sizeof(lines),
 			       " interval_ms: %u\n          timeout_ms: %u\n          tko: 1\n",
 			       t[i].interval_ms, t[i].timeout_ms);
-		if (strstr(out, lines) == NULL)
+		if (strstr(out, lines) == nullptr)
 			fail_msg("row %zu:\n%s", i, out);
 	}
 }
 
-static void what_qdevice_did_not_run_is_not_run(void **state)
+static void what_qdevice_did_not_run_is_not_run(void **)
 {
 	static const char *const t[] = { "mode: no\nexec_a: /bin/false",
 					 "mode: 0\nexec_a: /bin/false",
 					 "mode: on\nexec_a.b: /bin/false" };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		convert_qdevice_lines("", t[i]);
 		assert_null(strstr(out, "program:"));
@@ -185,7 +182,7 @@ static void what_qdevice_did_not_run_is_not_run(void **state)
 	}
 }
 
-static void a_line_of_qdiskd_does_what_it_did_in_its_shell(void **state)
+static void a_line_of_qdiskd_does_what_it_did_in_its_shell(void **)
 {
 	static const struct {
 		const char *program;
@@ -198,19 +195,18 @@ static void a_line_of_qdiskd_does_what_it_did_in_its_shell(void **state)
 		{ "[[ 'a b' == a* ]]", true },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		(void)snprintf(text, sizeof(text),
 			       "<quorumd label=\"q\"><heuristic program=\"%s\"/></quorumd>",
 			       t[i].program);
 		write_conf(text);
-		assert_int_equal(call(convert_main, "convert", conf, NULL), COMMAND_DONE);
+		assert_int_equal(call(convert_main, "convert", conf, nullptr), COMMAND_DONE);
 		if (converted_check_passes() != t[i].passes)
 			fail_msg("%s:\n%s", t[i].program, out);
 	}
 }
 
-static void what_cannot_be_converted_is_refused_in_one_line(void **state)
+static void what_cannot_be_converted_is_refused_in_one_line(void **)
 {
 	static const struct {
 		const char *text;
@@ -227,13 +223,12 @@ static void what_cannot_be_converted_is_refused_in_one_line(void **state)
 		{ "", "model = (not given)" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		write_conf(t[i].text);
-		refused(call(convert_main, "convert", conf, NULL), COMMAND_FAILED, t[i].words);
+		refused(call(convert_main, "convert", conf, nullptr), COMMAND_FAILED, t[i].words);
 	}
-	refused(call(convert_main, "convert", "/no/such", NULL), COMMAND_FAILED, "No such file");
-	refused(call(convert_main, "convert", NULL), COMMAND_USAGE, "one file is needed");
+	refused(call(convert_main, "convert", "/no/such", nullptr), COMMAND_FAILED, "No such file");
+	refused(call(convert_main, "convert", nullptr), COMMAND_USAGE, "one file is needed");
 }
 
 int main(void)

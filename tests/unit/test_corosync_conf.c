@@ -20,7 +20,7 @@ static enum rc parse(const char *text)
 	return corosync_conf_parse(text, strlen(text), &items, error, sizeof(error));
 }
 
-static void faults_in_corosync_conf_name_their_line(void **state)
+static void faults_in_corosync_conf_name_their_line(void **)
 {
 	static const struct {
 		const char *text;
@@ -51,7 +51,6 @@ static void faults_in_corosync_conf_name_their_line(void **state)
 	};
 	char text[2000];
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 		assert_int_equal(parse(wrong[i].text), RC_SYNTAX);
 		if (strncmp(error, wrong[i].begin, strlen(wrong[i].begin)) != 0)
@@ -71,11 +70,10 @@ static void faults_in_corosync_conf_name_their_line(void **state)
 }
 
 /* corosync reads 511 bytes at once, the end of the line included: of a comment as well. */
-static void a_line_is_as_long_as_corosync_takes_it(void **state)
+static void a_line_is_as_long_as_corosync_takes_it(void **)
 {
 	char text[1024];
 
-	(void)state;
 	memset(text, '#', sizeof(text));
 	text[510] = '\n';
 	assert_int_equal(corosync_conf_parse(text, 511, &items, error, sizeof(error)), RC_OK);
@@ -85,17 +83,15 @@ static void a_line_is_as_long_as_corosync_takes_it(void **state)
 	assert_string_equal(error, "line 1: longer than 510 bytes");
 }
 
-static void what_stands_between_a_section_and_its_brace_is_left_out(void **state)
+static void what_stands_between_a_section_and_its_brace_is_left_out(void **)
 {
-	(void)state;
 	assert_int_equal(parse("quorum: {\n device : {\n  model: qarb\n }\n}\n"), RC_OK);
 	assert_int_equal(items.count, 1);
 	assert_string_equal(config_find(&items, "quorum.device.model"), "qarb");
 }
 
-static void sections_become_keys_with_dots(void **state)
+static void sections_become_keys_with_dots(void **)
 {
-	(void)state;
 	assert_int_equal(
 		parse("# a comment: not a key\n"
 		      "totem {\n\tcluster_name:  the cluster \n\n}\n"
@@ -116,12 +112,11 @@ static void sections_become_keys_with_dots(void **state)
 	assert_null(config_find(&items, "timeout"));
 }
 
-static void a_missing_corosync_conf_is_reported_by_its_name(void **state)
+static void a_missing_corosync_conf_is_reported_by_its_name(void **)
 {
 	char path[] = "/tmp/qarb-unit-XXXXXX";
 	int fd;
 
-	(void)state;
 	assert_int_equal(corosync_conf_read("/nonexistent/c.conf", &items, error, sizeof(error)),
 			 RC_NOTFOUND);
 	assert_non_null(strstr(error, "/nonexistent/c.conf"));
@@ -145,5 +140,5 @@ int main(void)
 		cmocka_unit_test(what_stands_between_a_section_and_its_brace_is_left_out),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -52,9 +52,8 @@ cs_error_t __wrap_cpg_initialize(cpg_handle_t *h, cpg_callbacks_t *given)
 	return CS_OK;
 }
 
-cs_error_t __wrap_cpg_local_get(cpg_handle_t h, unsigned int *id)
+cs_error_t __wrap_cpg_local_get(cpg_handle_t, unsigned int *id)
 {
-	(void)h;
 	*id = 1;
 	return CS_OK;
 }
@@ -66,15 +65,14 @@ cs_error_t __wrap_cpg_join(cpg_handle_t h, const struct cpg_name *group)
 	return fault == JOIN_IS_PUT_OFF ? CS_ERR_TRY_AGAIN : CS_OK;
 }
 
-cs_error_t __wrap_cpg_dispatch(cpg_handle_t h, cs_dispatch_flags_t flags)
+cs_error_t __wrap_cpg_dispatch(cpg_handle_t h, cs_dispatch_flags_t)
 {
 	const struct cpg_address self = { .nodeid = 1, .pid = (uint32_t)getpid() };
 
-	(void)flags;
 	if (!join_is_due)
 		return CS_ERR_TRY_AGAIN;
 	join_is_due = false;
-	callbacks.cpg_confchg_fn(h, NULL, &self, 1, NULL, 0, &self, 1);
+	callbacks.cpg_confchg_fn(h, nullptr, &self, 1, nullptr, 0, &self, 1);
 	return CS_OK;
 }
 
@@ -109,16 +107,16 @@ static int meet(int argc, char **argv)
 	return COMMAND_DONE;
 }
 
-static void no_call_waits_for_ever(void **state)
+static void no_call_waits_for_ever(void **)
 {
 	const struct child_options o = { .function = meet, .timeout_ms = 5000 };
 
-	(void)state;
 	for (fault = 0; fault < FAULT_COUNT; fault++) {
 		char *output;
-		int code = child_run((const char *const[]){ "meet", NULL }, &o, &output);
+		int code = child_run((const char *const[]){ "meet", nullptr }, &o, &output);
 
-		if (code != COMMAND_FAILED || strstr(output, "corosync has not answered") == NULL)
+		if (code != COMMAND_FAILED ||
+		    strstr(output, "corosync has not answered") == nullptr)
 			fail_msg("fault %d, exit code %d: %s", fault, code, output);
 		free(output);
 	}
@@ -128,5 +126,5 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = { cmocka_unit_test(no_call_waits_for_ever) };
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

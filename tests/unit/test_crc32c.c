@@ -30,12 +30,11 @@ static void fill(uint8_t *p, size_t size, uint32_t seed)
 	}
 }
 
-static void one_changed_bit_anywhere_in_a_block_changes_the_sum(void **state)
+static void one_changed_bit_anywhere_in_a_block_changes_the_sum(void **)
 {
 	uint8_t block[4092];
 	uint32_t sum;
 
-	(void)state;
 	fill(block, sizeof(block), 7);
 	sum = crc32c_sum(block, sizeof(block));
 	for (size_t bit = 0; bit < 8 * sizeof(block); bit++) {
@@ -50,11 +49,10 @@ static void expect_sum(const void *data, size_t size, uint32_t sum)
 	assert_int_equal(crc32c_sum(data, size), sum);
 }
 
-static void sums_are_those_of_rfc_3720(void **state)
+static void sums_are_those_of_rfc_3720(void **)
 {
 	uint8_t data[32];
 
-	(void)state;
 	expect_sum("123456789", 9, 0xe3069283);
 	memset(data, 0, sizeof(data));
 	expect_sum(data, sizeof(data), 0x8a9136aa);
@@ -66,11 +64,10 @@ static void sums_are_those_of_rfc_3720(void **state)
 	expect_sum(data, 0, 0);
 }
 
-static void the_table_agrees_with_the_definition(void **state)
+static void the_table_agrees_with_the_definition(void **)
 {
 	uint8_t data[4092];
 
-	(void)state;
 	for (uint32_t byte = 0; byte <= UINT8_MAX; byte++) {
 		data[0] = (uint8_t)byte;
 		expect_sum(data, 1, sum_slowly(data, 1));
@@ -87,5 +84,5 @@ int main(void)
 		cmocka_unit_test(the_table_agrees_with_the_definition),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

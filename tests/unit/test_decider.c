@@ -23,15 +23,12 @@ static int life_ends[2];
 void *__wrap_runfile_map(const char *path, size_t size, uint64_t layout);
 
 /* A qarbd on this machine may keep its state in the real file. */
-void *__wrap_runfile_map(const char *path, size_t size, uint64_t layout)
+void *__wrap_runfile_map(const char *, size_t, uint64_t)
 {
-	(void)path;
-	(void)size;
-	(void)layout;
-	return NULL;
+	return nullptr;
 }
 
-static int start(void **state)
+static int start(void **)
 {
 	static struct config config = { .own_node_id = 1,
 					.scheduler = SCHEDULER_OTHER,
@@ -40,7 +37,6 @@ static int start(void **state)
 						    .timeout_ms = 1125,
 						    .sync_timeout_ms = 2250 } };
 
-	(void)state;
 	shm = shm_create();
 	assert_non_null(shm);
 	assert_int_equal(pipe(life_ends), 0);
@@ -58,11 +54,10 @@ static int start(void **state)
 	return 0;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	(void)kill(decider_pid, SIGKILL);
-	(void)waitpid(decider_pid, NULL, 0);
+	(void)waitpid(decider_pid, nullptr, 0);
 	(void)close(life_ends[0]);
 	(void)close(life_ends[1]);
 	return 0;
@@ -78,7 +73,7 @@ static bool traced(const char *words)
 		uint32_t size = queue_take(&shm->trace.queue, line, sizeof(line) - 1);
 
 		line[size] = 0;
-		if (strstr(line, words) != NULL)
+		if (strstr(line, words) != nullptr)
 			return true;
 		if (size == 0)
 			(void)usleep(1000);
@@ -99,9 +94,8 @@ static void report_ring(uint64_t seq, uint32_t count, bool second_registered)
 }
 
 /* It may come back with corosync alone. */
-static void a_node_that_leaves_the_ring_has_no_device(void **state)
+static void a_node_that_leaves_the_ring_has_no_device(void **)
 {
-	(void)state;
 	report_ring(4, 2, true);
 	assert_true(traced("node=2 registered=1"));
 	report_ring(8, 1, false);
@@ -117,5 +111,5 @@ int main(void)
 						end),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

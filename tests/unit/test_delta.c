@@ -18,13 +18,12 @@ static uint8_t now[SIZE];
 static uint8_t delta[DELTA_SIZE_MAX(SIZE)];
 
 /* Journals and other releases depend on these bytes. */
-static void the_format_is_fixed(void **state)
+static void the_format_is_fixed(void **)
 {
 	static const uint8_t expected[] = { 2, 4, 7, 0, 0, 8, 3, 1, 9, 0xa2, 0x02, 1, 10 };
 	static const uint8_t zeros[301];
 	const uint8_t block[301] = { [2] = 7, [5] = 8, [9] = 9, [300] = 10 };
 
-	(void)state;
 	assert_int_equal(delta_encode(zeros, block, sizeof(block), delta), sizeof(expected));
 	assert_memory_equal(delta, expected, sizeof(expected));
 	assert_int_equal(delta_encode(block, block, sizeof(block), delta), 0);
@@ -32,11 +31,10 @@ static void the_format_is_fixed(void **state)
 }
 
 /* Changed and equal bytes alternate, in runs whose lengths lie around the limits of the format. */
-static void every_pattern_comes_back_and_stays_within_the_bound(void **state)
+static void every_pattern_comes_back_and_stays_within_the_bound(void **)
 {
 	static const size_t runs[] = { 1, 2, 3, 4, 63, 64, 65, 127, 128, 16383, 16384, SIZE };
 
-	(void)state;
 	for (size_t n = 0; n < ARRAY_SIZE(runs) * ARRAY_SIZE(runs); n++) {
 		size_t changed = runs[n % ARRAY_SIZE(runs)];
 		size_t period = changed + runs[n / ARRAY_SIZE(runs)];
@@ -53,7 +51,7 @@ static void every_pattern_comes_back_and_stays_within_the_bound(void **state)
 	}
 }
 
-static void a_malformed_delta_changes_nothing(void **state)
+static void a_malformed_delta_changes_nothing(void **)
 {
 	/* Each begins with a valid run. */
 	static const struct {
@@ -69,10 +67,9 @@ static void a_malformed_delta_changes_nothing(void **state)
 		{ 7, { 0, 1, 9, 6, 2, 9, 9 } },			      /* ends beyond it */
 		{ 10, { 0, 1, 9, 0x80, 0x80, 0x80, 0x80, 0, 1, 9 } }, /* too long a number */
 	};
-	const uint8_t zeros[8] = { 0 };
-	uint8_t data[8] = { 0 };
+	const uint8_t zeros[8] = {};
+	uint8_t data[8] = {};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 		assert_false(delta_apply(data, sizeof(data), wrong[i].bytes, wrong[i].length));
 		assert_memory_equal(data, zeros, sizeof(data));
@@ -89,5 +86,5 @@ int main(void)
 		cmocka_unit_test(a_malformed_delta_changes_nothing),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -30,24 +30,21 @@ static void assert_merge(const char *base, const char *one, const char *other, c
 	free(text);
 }
 
-static void a_hunk_has_three_lines_of_context(void **state)
+static void a_hunk_has_three_lines_of_context(void **)
 {
-	(void)state;
 	assert_diff("", "", "");
 	assert_diff("a\nb\n", "a\nb\n", "");
 	assert_diff("1\n2\n3\n4\n5\n6\n7\n8\n9\n10\n", "0\n1\n2\n3\n4\n5\n6\n7\n8\nx\n10\n",
 		    "@@ -1,3 +1,4 @@\n+0\n 1\n 2\n 3\n@@ -6,5 +7,5 @@\n 6\n 7\n 8\n-9\n+x\n 10\n");
 }
 
-static void a_line_cannot_control_the_terminal(void **state)
+static void a_line_cannot_control_the_terminal(void **)
 {
-	(void)state;
 	assert_diff("a\r\n", "a\r\n\t#\033[2J\r%s", "@@ -1,1 +1,2 @@\n a\n+\t#?[2J?%s\n");
 }
 
-static void the_first_difference_is_described(void **state)
+static void the_first_difference_is_described(void **)
 {
-	(void)state;
 	assert_string_equal(diff_describe("a\n", "a\n"), "");
 	assert_string_equal(diff_describe("a\nx\n", "a\nb\n"), "line 2 is 'x' instead of 'b'");
 	assert_string_equal(diff_describe("x\na\n", "a\n"), "line 1, 'x', is extra");
@@ -60,9 +57,8 @@ static void the_first_difference_is_described(void **state)
 			    "line 1 is '\\t\\ta' instead of ' a'");
 }
 
-static void a_merge_has_both_edits(void **state)
+static void a_merge_has_both_edits(void **)
 {
-	(void)state;
 	assert_merge("", "", "", "");
 	assert_merge("a\nb\nc\n", "0\na\nb\nc\n", "a\nx\nc\nd", "0\na\nx\nc\nd");
 	assert_merge("a\nb\nc\n", "b\nc\n", "a\nb\n", "b\n");
@@ -77,5 +73,5 @@ int main(void)
 		cmocka_unit_test(a_merge_has_both_edits),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -40,7 +40,7 @@ static size_t read_rows(const char *heading, struct row *rows)
 		struct row *r = &rows[count];
 
 		if (line[0] == '#')
-			inside = strstr(line, heading) != NULL;
+			inside = strstr(line, heading) != nullptr;
 		if (inside && count < ROWS_MAX &&
 		    sscanf(line, "| %lu | %lu | %39s |", &r->offset, &r->size, r->name) == 3)
 			count++;
@@ -71,7 +71,7 @@ static void check(const char *heading, const struct field *fields, size_t count)
 	}
 }
 
-static void the_table_of_the_header_is_the_codes(void **state)
+static void the_table_of_the_header_is_the_codes(void **)
 {
 	static const struct field fields[] = {
 		{ HEAD_AT_MAGIC, "magic" },
@@ -96,11 +96,10 @@ static void the_table_of_the_header_is_the_codes(void **state)
 		{ HEAD_AT_SUM, "sum" },
 	};
 
-	(void)state;
 	check("Header", fields, ARRAY_SIZE(fields));
 }
 
-static void the_table_of_the_slot_is_the_codes(void **state)
+static void the_table_of_the_slot_is_the_codes(void **)
 {
 	static const struct field fields[] = {
 		{ AT_MAGIC, "magic" },
@@ -156,12 +155,11 @@ static void the_table_of_the_slot_is_the_codes(void **state)
 		{ AT_SUM, "sum" },
 	};
 
-	(void)state;
 	check("Slot", fields, ARRAY_SIZE(fields));
 }
 
 /* The parts of the worst case, as the page adds them up. */
-static void the_worst_case_adds_up(void **state)
+static void the_worst_case_adds_up(void **)
 {
 	static const struct {
 		const char *name;
@@ -181,7 +179,6 @@ static void the_worst_case_adds_up(void **state)
 	static char page[65536];
 	FILE *f = fopen("doc/internals/disk-format.md", "re");
 
-	(void)state;
 	assert_non_null(f);
 	page[fread(page, 1, sizeof(page) - 1, f)] = 0;
 	(void)fclose(f);
@@ -191,7 +188,7 @@ static void the_worst_case_adds_up(void **state)
 		assert_non_null(at);
 		at += strlen(parts[i].name);
 		at += strspn(at, " *");
-		assert_int_equal(strtoul(at, NULL, 10), parts[i].size);
+		assert_int_equal(strtoul(at, nullptr, 10), parts[i].size);
 	}
 }
 
@@ -203,5 +200,5 @@ int main(void)
 		cmocka_unit_test(the_worst_case_adds_up),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

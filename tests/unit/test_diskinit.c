@@ -11,12 +11,11 @@
 
 static char path[BLKDEV_PATH_SIZE];
 
-/* Run `qarbctl disk` with these words, ended by NULL. */
+/* Run `qarbctl disk` with these words, ended by nullptr. */
 #define disk(...) call(disk_main, "disk", __VA_ARGS__)
 
-static int good_conf(void **state)
+static int good_conf(void **)
 {
-	(void)state;
 	write_conf(conf_text);
 	return 0;
 }
@@ -24,11 +23,11 @@ static int good_conf(void **state)
 static void make_disk(void)
 {
 	assert_true(fixture_file("disk", 1024 * 1024, path));
-	if (disk("init", "--lab", "--label", "unit", "--config", conf, path, NULL) != 0)
+	if (disk("init", "--lab", "--label", "unit", "--config", conf, path, nullptr) != 0)
 		fail_msg("%s", err);
 }
 
-static void faults_of_corosync_conf_are_explained_in_one_line(void **state)
+static void faults_of_corosync_conf_are_explained_in_one_line(void **)
 {
 	static const struct {
 		const char *text;
@@ -67,54 +66,51 @@ static void faults_of_corosync_conf_are_explained_in_one_line(void **state)
 		  "quorum.device.timeout = 50: must be at least 80" },
 	};
 
-	(void)state;
 	assert_true(fixture_file("disk", 1024 * 1024, path));
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		write_conf(table[i].text);
-		refused(disk("init", "--lab", "--label", "x", "--config", conf, path, NULL), 1,
+		refused(disk("init", "--lab", "--label", "x", "--config", conf, path, nullptr), 1,
 			table[i].phrase);
 	}
-	refused(disk("init", "--label", "x", "--config", "/nonexistent", path, NULL), 1,
+	refused(disk("init", "--label", "x", "--config", "/nonexistent", path, nullptr), 1,
 		"/nonexistent");
 }
 
-static void what_destroys_is_written_out(void **state)
+static void what_destroys_is_written_out(void **)
 {
-	(void)state;
 	make_disk();
-	refused(disk("init", "--lab", "--label", "x", "--f", "--config", conf, path, NULL), 2,
+	refused(disk("init", "--lab", "--label", "x", "--f", "--config", conf, path, nullptr), 2,
 		"--f: --force must not be abbreviated");
-	refused(disk("init", "--lab", "--label", "x", "--while", "--config", conf, path, NULL), 2,
-		"--while: --while-running must not be abbreviated");
-	refused(disk("repair", "--clear-slot", "2", "--con", path, NULL), 2,
+	refused(disk("init", "--lab", "--label", "x", "--while", "--config", conf, path, nullptr),
+		2, "--while: --while-running must not be abbreviated");
+	refused(disk("repair", "--clear-slot", "2", "--con", path, nullptr), 2,
 		"--con: --confirm must not be abbreviated");
-	refused(disk("repair", "--clear-slot", "2", "--confirm", "--all", path, NULL), 2,
+	refused(disk("repair", "--clear-slot", "2", "--confirm", "--all", path, nullptr), 2,
 		"--all: --all-nodes-stopped must not be abbreviated");
 	/* The others may be shortened. */
 	assert_int_equal(disk("init", "--lab", "--lab", "--label", "x", "--force", "--conf", conf,
-			      path, NULL),
+			      path, nullptr),
 			 0);
 }
 
 /* To the daemon a section without keys is none either. */
-static void an_empty_section_ends_no_node_list(void **state)
+static void an_empty_section_ends_no_node_list(void **)
 {
-	(void)state;
 	assert_true(fixture_file("disk", 1024 * 1024, path));
 	write_conf(
 		"nodelist {\n node {\n  nodeid: 1\n }\n node {\n }\n node {\n  nodeid: 3\n }\n}\n");
-	assert_int_equal(disk("init", "--lab", "--label", "x", "--config", conf, path, NULL), 0);
+	assert_int_equal(disk("init", "--lab", "--label", "x", "--config", conf, path, nullptr), 0);
 	assert_non_null(strstr(out, ", 2 nodes,"));
 }
 
-static void times_that_nobody_gave_are_warned_of(void **state)
+static void times_that_nobody_gave_are_warned_of(void **)
 {
-	(void)state;
 	make_disk();
 	assert_string_equal(err, "");
 	assert_true(fixture_file("disk", 1024 * 1024, path));
 	write_conf("nodelist {\n node {\n  nodeid: 1\n }\n node {\n  nodeid: 2\n }\n}\n");
-	assert_int_equal(disk("init", "--lab", "--label", "unit", "--config", conf, path, NULL), 0);
+	assert_int_equal(disk("init", "--lab", "--label", "unit", "--config", conf, path, nullptr),
+			 0);
 	/* 1.021 * (1125 + 225 + 40000) + 282 ms */
 	assert_non_null(strstr(err, "a node that starts first waits 42.5 s for the others"));
 }
@@ -140,26 +136,24 @@ static void make_slow_disk(uint32_t interval_ms)
 	}
 }
 
-static void a_disk_that_is_overwritten_in_any_case_is_not_watched(void **state)
+static void a_disk_that_is_overwritten_in_any_case_is_not_watched(void **)
 {
-	(void)state;
 	make_slow_disk(40000);
 	(void)alarm(30);
 	assert_int_equal(disk("init", "--force", "--while-running", "--lab", "--label", "x",
-			      "--config", conf, path, NULL),
+			      "--config", conf, path, nullptr),
 			 0);
 	(void)alarm(0);
 	assert_null(strstr(err, "watching"));
 }
 
 /* No daemon writes more rarely, so a longer interval in a slot is limited. */
-static void a_disk_is_watched_for_two_minutes_at_the_longest(void **state)
+static void a_disk_is_watched_for_two_minutes_at_the_longest(void **)
 {
 	char err_path[BLKDEV_PATH_SIZE];
 	char text[OUTPUT_SIZE] = "";
 	pid_t child;
 
-	(void)state;
 	make_slow_disk(4294967295);
 	assert_true(fixture_file("err", 0, err_path));
 	child = fork();
@@ -174,13 +168,13 @@ static void a_disk_is_watched_for_two_minutes_at_the_longest(void **state)
 				  strdup("--config"),
 				  conf,
 				  path,
-				  NULL };
+				  nullptr };
 
 		(void)dup2(fd, 2);
 		_exit(disk_main(9, words));
 	}
 	assert_true(child > 0);
-	for (int i = 0; i < 1000 && strchr(text, '\n') == NULL; i++) {
+	for (int i = 0; i < 1000 && strchr(text, '\n') == nullptr; i++) {
 		FILE *f = fopen(err_path, "re");
 
 		assert_non_null(f);
@@ -189,8 +183,8 @@ static void a_disk_is_watched_for_two_minutes_at_the_longest(void **state)
 		(void)usleep(10000);
 	}
 	(void)kill(child, SIGKILL);
-	(void)waitpid(child, NULL, 0);
-	if (strstr(text, "watching its slots for 120150 ms") == NULL)
+	(void)waitpid(child, nullptr, 0);
+	if (strstr(text, "watching its slots for 120150 ms") == nullptr)
 		fail_msg("%s", text);
 }
 
@@ -215,8 +209,8 @@ static int done_of_two(const char *device, bool lab)
 					  strdup("--config"),
 					  conf,
 					  strdup(device),
-					  lab ? strdup("--lab") : NULL,
-					  NULL };
+					  lab ? strdup("--lab") : nullptr,
+					  nullptr };
 			int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
 
 			(void)dup2(null, 1);
@@ -240,20 +234,18 @@ static int done_of_two(const char *device, bool lab)
 	return done;
 }
 
-static void of_two_at_once_only_one_is_done(void **state)
+static void of_two_at_once_only_one_is_done(void **)
 {
-	(void)state;
 	for (int i = 0; i < 20; i++) {
 		assert_true(fixture_file("disk", 1024 * 1024, path));
 		assert_int_equal(done_of_two(path, true), 1);
 	}
 }
 
-static void of_two_at_once_only_one_is_done_on_a_block_device(void **state)
+static void of_two_at_once_only_one_is_done_on_a_block_device(void **)
 {
 	char file[BLKDEV_PATH_SIZE];
 
-	(void)state;
 	for (int i = 0; i < 5; i++) {
 		int loop;
 
@@ -266,20 +258,19 @@ static void of_two_at_once_only_one_is_done_on_a_block_device(void **state)
 	}
 }
 
-static int prepare_main(int argc, char **argv)
+static int prepare_main(int, char **argv)
 {
 	static struct config c = { .cluster_name = "demo",
 				   .policy = { .arbiter_count = 1, .dead_ms = 250 },
 				   .nodes = { .count = 2, .node_id = { 1, 2 } } };
 
-	(void)argc;
 	timing_derive(&c.policy);
 	memcpy(c.arbiter[0].device, path, sizeof(path));
 	disk_prepare(&c, 0, (enum disk_purpose)argv[0][0] - 'a');
 	return 0;
 }
 
-#define prepare(purpose) call(prepare_main, (const char[]){ 'a' + (purpose), 0 }, NULL)
+#define prepare(purpose) call(prepare_main, (const char[]){ 'a' + (purpose), 0 }, nullptr)
 
 int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r);
 int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
@@ -288,12 +279,11 @@ int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
 	return COMMAND_NOT_RUNNING;
 }
 
-static void a_disk_is_recognised_under_another_name(void **state)
+static void a_disk_is_recognised_under_another_name(void **)
 {
 	static struct config old = { .cluster_name = "demo", .policy.arbiter_count = 1 }, new;
 	char *other = new.arbiter[0].device;
 
-	(void)state;
 	make_disk();
 	memcpy(old.arbiter[0].device, path, sizeof(path));
 	new = old;
@@ -302,34 +292,32 @@ static void a_disk_is_recognised_under_another_name(void **state)
 	assert_int_equal(symlink(path, other), 0);
 	assert_true(disk_is_among(&old, 0, &new));
 	assert_true(fixture_file("namesake", 1024 * 1024, other));
-	assert_int_equal(disk("init", "--lab", "--label=unit", "--config", conf, other, NULL), 0);
+	assert_int_equal(disk("init", "--lab", "--label=unit", "--config", conf, other, nullptr),
+			 0);
 	assert_false(disk_is_among(&old, 0, &new));
 }
 
 enum rc __real_statefile_read(const char *dir, const char *name, char *line, size_t size);
 enum rc __wrap_statefile_read(const char *dir, const char *name, char *line, size_t size);
-enum rc __wrap_statefile_read(const char *dir, const char *name, char *line, size_t size)
+enum rc __wrap_statefile_read(const char *, const char *name, char *line, size_t size)
 {
-	(void)dir;
 	return __real_statefile_read(fixture_folder, name, line, size);
 }
 
 enum rc __real_statefile_write(const char *dir, const char *name, const char *line);
 enum rc __wrap_statefile_write(const char *dir, const char *name, const char *line);
-enum rc __wrap_statefile_write(const char *dir, const char *name, const char *line)
+enum rc __wrap_statefile_write(const char *, const char *name, const char *line)
 {
-	(void)dir;
 	return __real_statefile_write(fixture_folder, name, line);
 }
 
-static void a_disk_that_this_node_has_used_is_its_own_without_qarbd(void **state)
+static void a_disk_that_this_node_has_used_is_its_own_without_qarbd(void **)
 {
 	static struct disk_device dev;
 	static uint8_t block[SLOTWIRE_SIZE];
 	struct slot used = { .node_id = 1, .state = SLOT_LEAVING };
 	const struct disk_facts *facts = &dev.seen.h.facts;
 
-	(void)state;
 	make_disk();
 	assert_int_equal(disk_load(disk_begin(&dev), path), 0);
 	used.value.map = facts->map;
@@ -341,14 +329,13 @@ static void a_disk_that_this_node_has_used_is_its_own_without_qarbd(void **state
 	assert_int_equal(prepare(DISK_CHECK_NEW), 0);
 }
 
-static void setup_takes_only_a_disk_that_is_known_to_be_this_clusters(void **state)
+static void setup_takes_only_a_disk_that_is_known_to_be_this_clusters(void **)
 {
 	static struct disk_device dev;
 	static uint8_t block[SLOTWIRE_SIZE];
 	struct slot used = { .node_id = 1, .state = SLOT_LEAVING };
 	struct disk_header h;
 
-	(void)state;
 	make_disk();
 	assert_int_equal(prepare(DISK_CHECK_NEW), 0);
 	assert_int_equal(disk_load(disk_begin(&dev), path), 0);
@@ -374,7 +361,7 @@ static void setup_takes_only_a_disk_that_is_known_to_be_this_clusters(void **sta
 	refused(prepare(DISK_RESET_OWN), 4, "holds a signature (swap)");
 
 	assert_int_equal(disk("init", "--lab", "--force", "--label=x", "--cluster=other",
-			      "--config", conf, path, NULL),
+			      "--config", conf, path, nullptr),
 			 0);
 	refused(prepare(DISK_RESET_OWN), 4, "of another cluster, 'other'");
 	refused(prepare(DISK_RESET_OWN), 4,

@@ -3,9 +3,8 @@
 #include "fixture_diskio.h"
 #include "qarbd/decider/decider.h"
 
-static void a_disk_is_used_only_when_nothing_of_a_predecessor_is_outstanding(void **state)
+static void a_disk_is_used_only_when_nothing_of_a_predecessor_is_outstanding(void **)
 {
-	(void)state;
 	worker_opens();
 	atomic_store(&shm->diskio[0].write.submitted, 9);
 	assert_false(next(T0));
@@ -20,13 +19,12 @@ static void a_disk_is_used_only_when_nothing_of_a_predecessor_is_outstanding(voi
 
 /* The predecessor may have been killed between its request and the wake-up. Then the worker sleeps,
  * and the request would stay outstanding until the worker looks again after a minute. */
-static void a_predecessor_s_request_is_woken_for(void **state)
+static void a_predecessor_s_request_is_woken_for(void **)
 {
 	const struct policy policy = { .hold_ms = HOLD, .poll_ms = POLL, .late_ms = LATE };
 	uint64_t woken = 0;
 	ssize_t n;
 
-	(void)state;
 	shm_drain(shm->wake_fd[PROC_DISK0]);
 	atomic_store(&shm->diskio[0].write.submitted, 9);
 	diskio_init(&diskio, shm, 0, &policy);
@@ -34,9 +32,8 @@ static void a_predecessor_s_request_is_woken_for(void **state)
 	assert_int_equal(n, sizeof(woken));
 }
 
-static void a_disk_is_used_only_when_a_failed_write_cannot_land_any_more(void **state)
+static void a_disk_is_used_only_when_a_failed_write_cannot_land_any_more(void **)
 {
-	(void)state;
 	worker_opens();
 	atomic_store(&shm->diskio[0].write_failed_ms, T0);
 	assert_false(next(T0 + LATE - 1));
@@ -46,11 +43,10 @@ static void a_disk_is_used_only_when_a_failed_write_cannot_land_any_more(void **
 }
 
 /* A fresh decider, an old error and a disk that is gone: it would spin, at real-time priority. */
-static void nothing_is_due_of_a_disk_that_is_not_there(void **state)
+static void nothing_is_due_of_a_disk_that_is_not_there(void **)
 {
 	struct shm_disk disk;
 
-	(void)state;
 	atomic_store(&shm->diskio[0].write_failed_ms, 1);
 	assert_false(next(T0));
 	assert_true(diskio_deadline_ms(&diskio) == UINT64_MAX);
@@ -62,11 +58,10 @@ static void nothing_is_due_of_a_disk_that_is_not_there(void **state)
 	assert_true(diskio_deadline_ms(&diskio) == UINT64_MAX);
 }
 
-static void an_absent_device_is_reported_once_for_each_reason(void **state)
+static void an_absent_device_is_reported_once_for_each_reason(void **)
 {
 	struct shm_disk disk;
 
-	(void)state;
 	memset(&disk, 0, sizeof(disk));
 	disk.rc = RC_NOTFOUND;
 	LATEST_PUT(&shm->diskio[0].disk, &disk);
@@ -81,11 +76,10 @@ static void an_absent_device_is_reported_once_for_each_reason(void **state)
 	assert_false(next(T0));
 }
 
-static void a_write_goes_to_its_copy_and_is_reported_when_done(void **state)
+static void a_write_goes_to_its_copy_and_is_reported_when_done(void **)
 {
 	struct slot back;
 
-	(void)state;
 	open_disk();
 	diskio_write(&diskio, 11, 3, 1, &slot, T0);
 	assert_true(outstanding(&shm->diskio[0].write));
@@ -104,9 +98,8 @@ static void a_write_goes_to_its_copy_and_is_reported_when_done(void **state)
 	assert_false(next(T0 + 2));
 }
 
-static void an_unanswered_write_is_unknown_once_and_its_outcome_comes_later(void **state)
+static void an_unanswered_write_is_unknown_once_and_its_outcome_comes_later(void **)
 {
-	(void)state;
 	open_disk();
 	diskio_write(&diskio, 12, 0, 0, &slot, T0);
 	assert_int_equal(diskio_deadline_ms(&diskio), T0 + HOLD / 2);
@@ -122,9 +115,8 @@ static void an_unanswered_write_is_unknown_once_and_its_outcome_comes_later(void
 	assert_int_equal(event.u.io.token, 12);
 }
 
-static void no_block_is_written_while_a_poll_hangs(void **state)
+static void no_block_is_written_while_a_poll_hangs(void **)
 {
-	(void)state;
 	open_disk();
 	atomic_store(&shm->poll_started_ms, T0 - POLL - 1);
 	diskio_write(&diskio, 13, 0, 0, &slot, T0);
@@ -144,20 +136,18 @@ static void no_block_is_written_while_a_poll_hangs(void **state)
 	assert_int_equal(event.u.io.start_ms, T0 + HOLD);
 }
 
-static void a_poll_within_its_time_holds_nothing_up(void **state)
+static void a_poll_within_its_time_holds_nothing_up(void **)
 {
-	(void)state;
 	open_disk();
 	atomic_store(&shm->poll_started_ms, T0 - POLL);
 	diskio_write(&diskio, 14, 0, 0, &slot, T0);
 	assert_true(outstanding(&shm->diskio[0].write));
 }
 
-static void the_block_of_a_dead_worker_is_written_again_and_counts_from_the_first(void **state)
+static void the_block_of_a_dead_worker_is_written_again_and_counts_from_the_first(void **)
 {
 	uint8_t block[SLOTWIRE_SIZE];
 
-	(void)state;
 	open_disk();
 	diskio_write(&diskio, 15, 2, 1, &slot, T0);
 	memcpy(block, shm->buffer[0], sizeof(block));
@@ -193,5 +183,5 @@ int main(void)
 			start),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

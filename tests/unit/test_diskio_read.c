@@ -13,9 +13,8 @@ static void fill(uint32_t low, uint32_t index, uint32_t copy, uint64_t sequence)
 				(size_t)copy * SLOTWIRE_SIZE);
 }
 
-static void one_read_spans_the_slots_and_reports_each(void **state)
+static void one_read_spans_the_slots_and_reports_each(void **)
 {
-	(void)state;
 	open_disk();
 	diskio_read(&diskio, 16, slot_bit(2) | slot_bit(5), T0);
 	assert_int_equal(shm->diskio[0].read.offset, OFFSET + 2 * 8192);
@@ -35,9 +34,8 @@ static void one_read_spans_the_slots_and_reports_each(void **state)
 	assert_int_equal(event.u.io.slots[5].copy, 0);
 }
 
-static void a_torn_copy_is_read_again_until_the_same_pair_is_seen_twice(void **state)
+static void a_torn_copy_is_read_again_until_the_same_pair_is_seen_twice(void **)
 {
-	(void)state;
 	open_disk();
 	diskio_read(&diskio, 17, slot_bit(0) | slot_bit(1), T0);
 	fill(0, 0, 0, 4);
@@ -69,11 +67,10 @@ static void a_torn_copy_is_read_again_until_the_same_pair_is_seen_twice(void **s
 	assert_int_equal(event.u.io.end_ms, T0 + 6);
 }
 
-static void a_slot_that_never_settles_is_unreadable(void **state)
+static void a_slot_that_never_settles_is_unreadable(void **)
 {
 	int rounds = 0;
 
-	(void)state;
 	open_disk();
 	diskio_read(&diskio, 18, slot_bit(0), T0);
 	do {
@@ -88,11 +85,10 @@ static void a_slot_that_never_settles_is_unreadable(void **state)
 
 /* disk init leaves a slot without a node all zero, and a torn first write leaves it so; a stray bit
  * in copy 0, which is not the first that is written, makes it an unreadable one. */
-static void a_slot_that_was_never_written_is_reported_as_such(void **state)
+static void a_slot_that_was_never_written_is_reported_as_such(void **)
 {
 	uint8_t *blocks;
 
-	(void)state;
 	open_disk();
 	blocks = shm->buffer[0] + SHM_WRITE_SIZE;
 	memset(blocks, 0, (size_t)2 * SHM_PAIR_SIZE);
@@ -121,9 +117,8 @@ static void a_slot_that_was_never_written_is_reported_as_such(void **state)
 }
 
 /* Its running owner writes it again, as any slot of which no copy verifies. */
-static void zeros_where_disk_init_wrote_a_block_do_not_verify(void **state)
+static void zeros_where_disk_init_wrote_a_block_do_not_verify(void **)
 {
-	(void)state;
 	open_disk();
 	memset(shm->buffer[0] + SHM_WRITE_SIZE, 0, SHM_PAIR_SIZE);
 	diskio_read(&diskio, 15, slot_bit(9), T0);
@@ -182,35 +177,31 @@ static enum rc end_header_read(void)
 	return event.u.io.slots[4].rc;
 }
 
-static void with_several_arbiters_one_good_header_confirms_a_blank_slot(void **state)
+static void with_several_arbiters_one_good_header_confirms_a_blank_slot(void **)
 {
-	(void)state;
 	read_blank_slot();
 	fill_header(uuid, 1);
 	assert_int_equal(end_header_read(), RC_OK);
 }
 
-static void a_blank_slot_of_an_emptied_arbiter_does_not_verify(void **state)
+static void a_blank_slot_of_an_emptied_arbiter_does_not_verify(void **)
 {
-	(void)state;
 	read_blank_slot();
 	assert_int_equal(end_header_read(), RC_BADMAGIC);
 }
 
-static void a_blank_slot_of_an_arbiter_that_was_initialised_anew_does_not_verify(void **state)
+static void a_blank_slot_of_an_arbiter_that_was_initialised_anew_does_not_verify(void **)
 {
 	static const uint8_t other[UUID_SIZE] = { 4, 5, 6 };
 
-	(void)state;
 	read_blank_slot();
 	fill_header(other, 0);
 	fill_header(other, 1);
 	assert_int_equal(end_header_read(), RC_BADMAGIC);
 }
 
-static void a_read_fails_if_the_header_cannot_be_read(void **state)
+static void a_read_fails_if_the_header_cannot_be_read(void **)
 {
-	(void)state;
 	read_blank_slot();
 	worker_ends(&shm->diskio[0].read, RC_IO, T0 + 2, T0 + 3);
 	assert_true(next(T0 + 3));
@@ -220,9 +211,8 @@ static void a_read_fails_if_the_header_cannot_be_read(void **state)
 	assert_int_equal(shm->diskio[0].read.offset, OFFSET + 5 * 8192);
 }
 
-static void the_header_is_read_again_after_the_death_of_the_worker(void **state)
+static void the_header_is_read_again_after_the_death_of_the_worker(void **)
 {
-	(void)state;
 	read_blank_slot();
 	worker_ends(&shm->diskio[0].read, RC_GONE, 0, T0 + 2);
 	assert_false(next(T0 + 2));
@@ -232,9 +222,8 @@ static void the_header_is_read_again_after_the_death_of_the_worker(void **state)
 	assert_int_equal(end_header_read(), RC_OK);
 }
 
-static void a_failed_read_reports_no_slot(void **state)
+static void a_failed_read_reports_no_slot(void **)
 {
-	(void)state;
 	open_disk();
 	diskio_read(&diskio, 19, slot_bit(0), T0);
 	worker_ends(&shm->diskio[0].read, RC_IO, T0, T0 + 1);
@@ -256,17 +245,15 @@ static void write_with_read(uint64_t mask, uint64_t now_ms)
 	assert_true(outstanding(&shm->diskio[0].write));
 }
 
-static void the_first_write_reads_nothing_ahead(void **state)
+static void the_first_write_reads_nothing_ahead(void **)
 {
-	(void)state;
 	open_disk();
 	diskio_write(&diskio, 21, 0, 0, &slot, T0);
 	assert_false(outstanding(&shm->diskio[0].read));
 }
 
-static void a_read_that_went_along_answers_the_one_asked_for(void **state)
+static void a_read_that_went_along_answers_the_one_asked_for(void **)
 {
-	(void)state;
 	write_with_read(slot_bit(2) | slot_bit(5), T0);
 	assert_true(outstanding(&shm->diskio[0].read));
 	assert_int_equal(shm->diskio[0].read.offset, OFFSET + 2 * 8192);
@@ -290,9 +277,8 @@ static void a_read_that_went_along_answers_the_one_asked_for(void **state)
 	assert_false(outstanding(&shm->diskio[0].read));
 }
 
-static void a_read_that_went_along_may_still_be_under_way(void **state)
+static void a_read_that_went_along_may_still_be_under_way(void **)
 {
-	(void)state;
 	write_with_read(slot_bit(0), T0);
 	worker_ends(&shm->diskio[0].write, RC_OK, T0, T0 + 1);
 	assert_true(next(T0 + 1));
@@ -328,9 +314,8 @@ static void expect_read_anew(uint64_t mask, uint64_t now_ms)
 	assert_int_equal(event.u.io.start_ms, now_ms + 1);
 }
 
-static void a_read_of_other_slots_than_went_along_is_a_new_one(void **state)
+static void a_read_of_other_slots_than_went_along_is_a_new_one(void **)
 {
-	(void)state;
 	write_with_read(slot_bit(0), T0);
 	worker_ends(&shm->diskio[0].write, RC_OK, T0, T0 + 1);
 	assert_true(next(T0 + 1));
@@ -339,7 +324,6 @@ static void a_read_of_other_slots_than_went_along_is_a_new_one(void **state)
 
 static void what_went_along_with_a_failed_write_is_not_used(void **state)
 {
-	(void)state;
 	for (int ended = 0; ended < 2; ended++) {
 		(void)start(state);
 		write_with_read(slot_bit(0), T0);
@@ -352,9 +336,8 @@ static void what_went_along_with_a_failed_write_is_not_used(void **state)
 	}
 }
 
-static void what_went_along_with_a_dead_workers_write_is_not_used(void **state)
+static void what_went_along_with_a_dead_workers_write_is_not_used(void **)
 {
-	(void)state;
 	write_with_read(slot_bit(0), T0);
 	worker_ends(&shm->diskio[0].write, RC_GONE, 0, T0 + 30);
 	worker_ends(&shm->diskio[0].read, RC_GONE, 0, T0 + 30);
@@ -366,9 +349,8 @@ static void what_went_along_with_a_dead_workers_write_is_not_used(void **state)
 	expect_read_anew(slot_bit(0), T0 + 32);
 }
 
-static void what_was_read_long_before_it_was_asked_for_is_not_used(void **state)
+static void what_was_read_long_before_it_was_asked_for_is_not_used(void **)
 {
-	(void)state;
 	write_with_read(slot_bit(0), T0);
 	worker_ends(&shm->diskio[0].write, RC_OK, T0, T0 + 1);
 	worker_ends(&shm->diskio[0].read, RC_OK, T0 + 1, T0 + 2);
@@ -377,11 +359,10 @@ static void what_was_read_long_before_it_was_asked_for_is_not_used(void **state)
 }
 
 /* A distant witness answers the write and the read together. */
-static void a_slow_read_that_has_just_ended_is_used(void **state)
+static void a_slow_read_that_has_just_ended_is_used(void **)
 {
 	uint64_t end_ms = T0 + 2 * POLL;
 
-	(void)state;
 	write_with_read(slot_bit(0), T0);
 	fill(0, 0, 0, 60);
 	fill(0, 0, 1, 61);
@@ -425,5 +406,5 @@ int main(void)
 				       start),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

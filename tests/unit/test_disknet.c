@@ -13,7 +13,7 @@ static char keys[BLKDEV_PATH_SIZE + 8];
 static char target[BLKDEV_PATH_SIZE];
 static uint32_t port;
 
-/* Run `qarbctl disk` with these words, ended by NULL. */
+/* Run `qarbctl disk` with these words, ended by nullptr. */
 #define disk(...) call(disk_main, "disk", __VA_ARGS__)
 
 int __real_getaddrinfo(const char *host, const char *service, const struct addrinfo *hints,
@@ -25,13 +25,12 @@ int __wrap_getaddrinfo(const char *host, const char *service, const struct addri
 int __wrap_getaddrinfo(const char *host, const char *service, const struct addrinfo *hints,
 		       struct addrinfo **list)
 {
-	return strstr(host, ".invalid") != NULL ? EAI_NONAME
-						: __real_getaddrinfo(host, service, hints, list);
+	return strstr(host, ".invalid") != nullptr ? EAI_NONAME
+						   : __real_getaddrinfo(host, service, hints, list);
 }
 
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	port = witness_free_port();
 	witness_start_at(port, "on");
 	(void)snprintf(keys, sizeof(keys), "%s/tls", witness_state);
@@ -40,9 +39,8 @@ static int begin(void **state)
 	return 0;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	witness_kill();
 	witness_remove_state();
 	return 0;
@@ -50,90 +48,85 @@ static int end(void **state)
 
 static void make_disk(void)
 {
-	if (disk("init", "--label", "w1", "--config", conf, target, NULL) != 0)
+	if (disk("init", "--label", "w1", "--config", conf, target, nullptr) != 0)
 		fail_msg("%s", err);
 }
 
-static void what_is_wrong_is_named_in_one_line(void **state)
+static void what_is_wrong_is_named_in_one_line(void **)
 {
 	char text[BLKDEV_PATH_SIZE];
 
-	(void)state;
-	refused(disk("dump", "witness:", NULL), 2, "a host must be a name");
-	refused(disk("dump", "witness:a\033[2J\nb", NULL), 2, "witness:a?[2J?b: a host must be");
-	refused(disk("dump", "witness:127.0.0.1:0", NULL), 2, "the port must be a number");
-	refused(disk("dump", "witness:127.0.0.1/a/b", NULL), 2, "the export must be a name");
-	refused(disk("dump", "witness:nohost.invalid/demo", NULL), 1, "host nohost.invalid: ");
+	refused(disk("dump", "witness:", nullptr), 2, "a host must be a name");
+	refused(disk("dump", "witness:a\033[2J\nb", nullptr), 2, "witness:a?[2J?b: a host must be");
+	refused(disk("dump", "witness:127.0.0.1:0", nullptr), 2, "the port must be a number");
+	refused(disk("dump", "witness:127.0.0.1/a/b", nullptr), 2, "the export must be a name");
+	refused(disk("dump", "witness:nohost.invalid/demo", nullptr), 1, "host nohost.invalid: ");
 	(void)snprintf(text, sizeof(text), "witness:127.0.0.1:%u/demo", witness_free_port());
-	refused(disk("dump", text, NULL), 1,
+	refused(disk("dump", text, nullptr), 1,
 		"connection refused, so no witness is listening; check host "
 		"and port");
 	(void)snprintf(text, sizeof(text), "%.200s?tls=off", target);
-	refused(disk("dump", text, NULL), 1, "the witness requires TLS");
-	refused(disk("dump", target, NULL), 1, "no quorum disk");
-	refused(disk("repair", target, NULL), 1, "see qarbctl disk init");
-	refused(disk("probe", "--write", target, NULL), 4, "no quorum disk");
-	refused(disk("init", "--lab", "--label", "w1", "--config", conf, target, NULL), 2,
+	refused(disk("dump", text, nullptr), 1, "the witness requires TLS");
+	refused(disk("dump", target, nullptr), 1, "no quorum disk");
+	refused(disk("repair", target, nullptr), 1, "see qarbctl disk init");
+	refused(disk("probe", "--write", target, nullptr), 4, "no quorum disk");
+	refused(disk("init", "--lab", "--label", "w1", "--config", conf, target, nullptr), 2,
 		"a witness: --lab is for regular files");
 }
 
-static void a_node_without_the_keys_is_refused(void **state)
+static void a_node_without_the_keys_is_refused(void **)
 {
 	char path[BLKDEV_PATH_SIZE + 16];
 
-	(void)state;
 	access_use_keys("/nonexistent");
-	refused(disk("dump", target, NULL), 1, "no keys in /nonexistent: put the key");
+	refused(disk("dump", target, nullptr), 1, "no keys in /nonexistent: put the key");
 	fixture_path(".", keys);
 	fixture_path("keys.psk", path);
 	assert_true(fixture_file("keys.psk", 0, path));
 	assert_true(fixture_put(path, "qarb:01234567\n", 14, 0));
 	access_use_keys(keys);
-	refused(disk("dump", target, NULL), 1, "the witness rejects this node's key");
+	refused(disk("dump", target, nullptr), 1, "the witness rejects this node's key");
 	(void)unlink(path);
 }
 
-static void a_disk_is_made_and_shown_as_on_a_device(void **state)
+static void a_disk_is_made_and_shown_as_on_a_device(void **)
 {
-	(void)state;
 	make_disk();
 	assert_non_null(strstr(out, "quorum disk 'w1' of cluster 'demo', 2 nodes"));
-	refused(disk("init", "--label", "w2", "--config", conf, target, NULL), 4,
+	refused(disk("init", "--label", "w2", "--config", conf, target, nullptr), 4,
 		"already quorum disk 'w1' of this cluster, or of another cluster named 'demo' "
 		"(--force overwrites it)");
-	assert_int_equal(disk("list", target, NULL), 0);
+	assert_int_equal(disk("list", target, nullptr), 0);
 	assert_non_null(strstr(out, "w1 "));
-	assert_int_equal(disk("dump", target, NULL), 0);
+	assert_int_equal(disk("dump", target, nullptr), 0);
 	assert_non_null(strstr(out, "slot 1, node 2: never started"));
-	assert_int_equal(disk("repair", target, NULL), 0);
+	assert_int_equal(disk("repair", target, nullptr), 0);
 	assert_non_null(strstr(out, "nothing to repair"));
-	assert_int_equal(disk("probe", "--write", "--seconds", "1", target, NULL), 0);
+	assert_int_equal(disk("probe", "--write", "--seconds", "1", target, nullptr), 0);
 	assert_non_null(strstr(out, "failed: 0"));
 	assert_non_null(strstr(out, "packets: qarbctl timing --suggest --round-trip="));
-	assert_int_equal(disk("init", "--force", "--label", "w2", "--config", conf, target, NULL),
-			 0);
-	assert_int_equal(disk("list", target, NULL), 0);
+	assert_int_equal(
+		disk("init", "--force", "--label", "w2", "--config", conf, target, nullptr), 0);
+	assert_int_equal(disk("list", target, nullptr), 0);
 	assert_non_null(strstr(out, "w2 "));
 }
 
-static void the_cluster_names_the_export(void **state)
+static void the_cluster_names_the_export(void **)
 {
 	char text[BLKDEV_PATH_SIZE];
 
-	(void)state;
 	(void)snprintf(text, sizeof(text), "witness:127.0.0.1:%u", port);
-	assert_int_equal(disk("init", "--label", "w1", "--config", conf, text, NULL), 0);
-	assert_int_equal(disk("dump", target, NULL), 0);
-	refused(disk("init", "--label", "w1", "--cluster", "a/b", "--config", conf, text, NULL), 2,
-		"has no cluster name that is valid");
+	assert_int_equal(disk("init", "--label", "w1", "--config", conf, text, nullptr), 0);
+	assert_int_equal(disk("dump", target, nullptr), 0);
+	refused(disk("init", "--label", "w1", "--cluster", "a/b", "--config", conf, text, nullptr),
+		2, "has no cluster name that is valid");
 }
 
-static void what_is_corrupt_is_repaired(void **state)
+static void what_is_corrupt_is_repaired(void **)
 {
 	char path[BLKDEV_PATH_SIZE + 16];
 	uint8_t block[SLOTWIRE_SIZE];
 
-	(void)state;
 	make_disk();
 	witness_kill();
 	memset(block, 0x33, sizeof(block));
@@ -142,12 +135,12 @@ static void what_is_corrupt_is_repaired(void **state)
 	assert_true(fixture_put(path, block, sizeof(block), HEADWIRE_SLOT_OFFSET));
 	assert_true(fixture_put(path, block, sizeof(block), HEADWIRE_SLOT_OFFSET + SLOTWIRE_SIZE));
 	witness_start_at(port, "on");
-	assert_int_equal(disk("repair", target, NULL), 1);
-	assert_int_equal(disk("repair", "--header", target, NULL), 0);
+	assert_int_equal(disk("repair", target, nullptr), 1);
+	assert_int_equal(disk("repair", "--header", target, nullptr), 0);
 	assert_int_equal(disk("repair", "--clear-slot", "1", "--confirm", "--all-nodes-stopped",
-			      target, NULL),
+			      target, nullptr),
 			 0);
-	assert_int_equal(disk("repair", target, NULL), 0);
+	assert_int_equal(disk("repair", target, nullptr), 0);
 }
 
 #define with_witness(test) cmocka_unit_test_setup_teardown(test, begin, end)

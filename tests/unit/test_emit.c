@@ -6,12 +6,11 @@
 
 static const char *shown;
 
-static int show(int argc, char **argv)
+static int show(int, char **argv)
 {
 	enum command_form form = argv[1][0] == 'x' ? FORM_XML : FORM_JSON;
 	struct emit e;
 
-	(void)argc;
 	emit_begin(&e, argv[1][0] == 'e' ? FORM_ENV : form, stdout, "test");
 	emit_text(&e, "text", shown);
 	emit_number(&e, "most", UINT64_MAX);
@@ -34,11 +33,10 @@ static int show(int argc, char **argv)
 	return 0;
 }
 
-static void what_is_described_once_comes_out_in_both_forms(void **state)
+static void what_is_described_once_comes_out_in_both_forms(void **)
 {
-	(void)state;
 	shown = "plain";
-	assert_int_equal(call(show, "show", "xml", NULL), 0);
+	assert_int_equal(call(show, "show", "xml", nullptr), 0);
 	assert_string_equal(
 		out, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
 		     "<qarb-result api_version=\"1\" command=\"test\" text=\"plain\" "
@@ -49,7 +47,7 @@ static void what_is_described_once_comes_out_in_both_forms(void **state)
 		     "  <inside n=\"1\">\n    <items>\n      <item n=\"2\"/>\n    </items>\n"
 		     "  </inside>\n"
 		     "</qarb-result>\n");
-	assert_int_equal(call(show, "show", "json", NULL), 0);
+	assert_int_equal(call(show, "show", "json", nullptr), 0);
 	assert_string_equal(
 		out, "{\n  \"api_version\": 1,\n  \"command\": \"test\",\n  \"text\": \"plain\",\n"
 		     "  \"most\": 18446744073709551615,\n  \"id\": \"0xfedcba9876543210\",\n"
@@ -59,7 +57,7 @@ static void what_is_described_once_comes_out_in_both_forms(void **state)
 		     "      }\n    ]\n  }\n}\n");
 }
 
-static void text_of_any_bytes_is_well_formed(void **state)
+static void text_of_any_bytes_is_well_formed(void **)
 {
 	static const struct {
 		const char *text, *xml, *json;
@@ -79,25 +77,23 @@ static void text_of_any_bytes_is_well_formed(void **state)
 		{ "\xef\xbf\xbe", "\"&#xfffd;\"", "\"\xef\xbf\xbe\"" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		shown = table[i].text;
-		assert_int_equal(call(show, "show", "xml", NULL), 0);
-		if (strstr(out, table[i].xml) == NULL)
+		assert_int_equal(call(show, "show", "xml", nullptr), 0);
+		if (strstr(out, table[i].xml) == nullptr)
 			fail_msg("entry %zu: no %s in:\n%s", i, table[i].xml, out);
-		assert_int_equal(call(show, "show", "json", NULL), 0);
-		if (strstr(out, table[i].json) == NULL)
+		assert_int_equal(call(show, "show", "json", nullptr), 0);
+		if (strstr(out, table[i].json) == nullptr)
 			fail_msg("entry %zu: no %s in:\n%s", i, table[i].json, out);
 	}
 }
 
-static void a_shell_gets_the_same_values(void **state)
+static void a_shell_gets_the_same_values(void **)
 {
 	char file[BLKDEV_PATH_SIZE];
 
-	(void)state;
 	shown = "it's $(exit 1) `exit 1` \\ \"a\"\n\xff\xc3\xa4";
-	assert_int_equal(call(show, "show", "env", NULL), 0);
+	assert_int_equal(call(show, "show", "env", nullptr), 0);
 	assert_string_equal(strstr(out, "\nqarb_most"),
 			    "\nqarb_most=18446744073709551615\nqarb_id='0xfedcba9876543210'\n"
 			    "qarb_yes=true\nqarb_unknown=\nqarb_known=5\nqarb_none_count=0\n"

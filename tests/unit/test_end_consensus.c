@@ -41,14 +41,14 @@ static int make_network(void **state)
 		"for i in lo one two over; do ip link set $i up; done\n"
 		"ip route add 10.4.0.2 dev one && ip route add 10.9.0.0/24 via 10.1.0.254\n";
 	const struct child_options o = { .timeout_ms = 60000 };
-	char *text = NULL;
+	char *text = nullptr;
 
 	if (unshare(CLONE_NEWNET | CLONE_NEWNS) == 0 &&
-	    mount("none", "/", "none", MS_REC | MS_PRIVATE, NULL) == 0 &&
-	    mount("sysfs", "/sys", "sysfs", MS_RDONLY, NULL) == 0)
-		has_network = child_run((const char *const[]){ "sh", "-ec", script, NULL }, &o,
+	    mount("none", "/", "none", MS_REC | MS_PRIVATE, nullptr) == 0 &&
+	    mount("sysfs", "/sys", "sysfs", MS_RDONLY, nullptr) == 0)
+		has_network = child_run((const char *const[]){ "sh", "-ec", script, nullptr }, &o,
 					&text) == 0;
-	if (text != NULL)
+	if (text != nullptr)
 		(void)fputs(text, stderr);
 	free(text);
 	return make_folder_with_corosync(state);
@@ -64,54 +64,53 @@ static void write_patient(const char *arbiters, const char *nodes)
 
 static void timing_prints(const char *form, const char *phrase)
 {
-	assert_int_equal(call(timing_main, "timing", "-c", conf, "-o", form, NULL), 0);
-	if (strstr(out, phrase) == NULL)
+	assert_int_equal(call(timing_main, "timing", "-c", conf, "-o", form, nullptr), 0);
+	if (strstr(out, phrase) == nullptr)
 		fail_msg("no '%s' in:\n%s%s", phrase, out, err);
 }
 
-static void most_arbiters_need_an_interface_that_no_link_uses(void **state)
+static void most_arbiters_need_an_interface_that_no_link_uses(void **)
 {
 	static const struct {
 		const char *arbiters, *nodes, *warning;
 	} table[] = {
 		{ "witness: 10.1.0.9", PAIR_ON("10.1.0."), "both use one" },
 		{ "witness: 10.9.0.9", PAIR_ON("10.1.0."), "both use one" },
-		{ "witness: 10.2.0.9", PAIR_ON("10.1.0."), NULL },
+		{ "witness: 10.2.0.9", PAIR_ON("10.1.0."), nullptr },
 		{ "witness: 10.2.0.9", TWO_LINKS, "both use two" },
-		{ "witness: 10.2.0.9,10.1.0.9", PAIR_ON("10.1.0."), NULL },
+		{ "witness: 10.2.0.9,10.1.0.9", PAIR_ON("10.1.0."), nullptr },
 		{ "witness: [fd01::9]", PAIR_ON("10.1.0."), "both use one" },
-		{ "witness: [fd02::9]", PAIR_ON("fd01::"), NULL },
+		{ "witness: [fd02::9]", PAIR_ON("fd01::"), nullptr },
 		{ "witness: 10.1.0.9", PAIR_ON("fd01::"), "both use one" },
 		{ "witness: 10.3.0.9", PAIR_ON("10.1.0."), "both use one" },
 		{ "witness: 10.1.0.9", PAIR_ON("10.3.0."), "both use one" },
 		{ "witness: 10.1.0.9", PAIR_ON("10.4.0."), "both use one" },
-		{ "witness: 10.2.0.9", PAIR_ON("10.4.0."), NULL },
+		{ "witness: 10.2.0.9", PAIR_ON("10.4.0."), nullptr },
 		{ "witness: 10.8.0.9", PAIR_ON("10.1.0."), "cannot find the route" },
 		{ "bucket: s3://arb/p?endpoint=https://10.1.0.9", PAIR_ON("10.1.0."), "both use" },
-		{ "bucket: s3://arb/p?endpoint=https://10.2.0.9", PAIR_ON("10.1.0."), NULL },
+		{ "bucket: s3://arb/p?endpoint=https://10.2.0.9", PAIR_ON("10.1.0."), nullptr },
 		{ "bucket: s3://arb/p", PAIR_ON("10.1.0."), "cannot find the route" },
-		{ THREE("10.1.0.7", "10.2.0.8", "10.2.0.9"), PAIR_ON("10.1.0."), NULL },
+		{ THREE("10.1.0.7", "10.2.0.8", "10.2.0.9"), PAIR_ON("10.1.0."), nullptr },
 		{ THREE("10.1.0.7", "10.1.0.8", "10.2.0.9"), PAIR_ON("10.1.0."), "both use one" },
-		{ "disk: " A_FILE, PAIR_ON("10.1.0."), NULL },
+		{ "disk: " A_FILE, PAIR_ON("10.1.0."), nullptr },
 		/* This machine is none of the nodes. */
-		{ "witness: 10.9.0.9", PAIR_ON("10.9.0."), NULL },
+		{ "witness: 10.9.0.9", PAIR_ON("10.9.0."), nullptr },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		const char *warning = table[i].warning;
 
 		write_patient(table[i].arbiters, table[i].nodes);
 		assert_int_equal(check(), 0);
-		if (warning != NULL ? strstr(out, warning) == NULL : strstr(out, "patient") != NULL)
+		if (warning != nullptr ? strstr(out, warning) == nullptr
+				       : strstr(out, "patient") != nullptr)
 			fail_msg("%s with\n%s%s", table[i].arbiters, table[i].nodes, out);
 	}
 }
 
 /* On a real pair with one network, a cut of 4.2 s passes (the scenario EndConsensusOnePath). */
-static void with_one_path_timing_gives_the_real_patience(void **state)
+static void with_one_path_timing_gives_the_real_patience(void **)
 {
-	(void)state;
 	write_patient("witness: 10.1.0.9", PAIR_ON("10.1.0."));
 	timing_prints("text", "link cut          2880 ms");
 	timing_prints("text", "\nwarning: fast-patient (end_consensus) needs a second path");
@@ -124,9 +123,8 @@ static void with_one_path_timing_gives_the_real_patience(void **state)
 
 #define THREE_NODES PAIR_ON("10.1.0.") LINKED(3, "ring0_addr: 10.1.0.3")
 
-static void three_nodes_are_promised_only_the_safe_wait(void **state)
+static void three_nodes_are_promised_only_the_safe_wait(void **)
 {
-	(void)state;
 	write_patient("witness: 10.2.0.9", THREE_NODES);
 	timing_prints("text", "link cut          2880 ms");
 	timing_prints("xml", "failover_ms=\"4031\"");
@@ -138,7 +136,7 @@ static void three_nodes_are_promised_only_the_safe_wait(void **state)
 	timing_prints("xml", "failover_ms=\"8030\"");
 }
 
-static void a_heuristic_that_removes_a_node_limits_the_cut(void **state)
+static void a_heuristic_that_removes_a_node_limits_the_cut(void **)
 {
 	static const struct {
 		const char *keys, *cut;
@@ -149,7 +147,6 @@ static void a_heuristic_that_removes_a_node_limits_the_cut(void **state)
 		{ "gateway: auto\n evict_on_score: on", "link_cut_ms=\"1500\"" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		write_patient(text_make("witness: 10.2.0.9\n %s", table[i].keys),
 			      PAIR_ON("10.1.0."));
@@ -157,9 +154,8 @@ static void a_heuristic_that_removes_a_node_limits_the_cut(void **state)
 	}
 }
 
-static void without_force_gather_no_fast_failover_is_promised(void **state)
+static void without_force_gather_no_fast_failover_is_promised(void **)
 {
-	(void)state;
 	write_patient("witness: 10.2.0.9", PAIR_ON("10.1.0."));
 	force_gather = RC_NOTFOUND;
 	timing_prints("text", "failover         21000 ms");

@@ -55,20 +55,18 @@ static uint32_t show(const char *state, const char *attributes, uint32_t seconds
 	return refreshes;
 }
 
-static int setup(void **state)
+static int setup(void **)
 {
-	(void)state;
 	memset(&erased, 0, sizeof(erased));
 	manager_answers = true;
 	assert_int_equal(show(JOINED, FEATURES SCORE, 60), 0);
 	return 0;
 }
 
-static void each_late_deletion_is_repaired_once(void **state)
+static void each_late_deletion_is_repaired_once(void **)
 {
 	static const char *const left[] = { "", FEATURES, FEATURES FAILURE, FEATURES NO_SCORE };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(left); i++) {
 		assert_int_equal(show(LOST, FEATURES SCORE, 8), 0);
 		assert_int_equal(show(JOINED, left[i], 5), 0);
@@ -78,9 +76,8 @@ static void each_late_deletion_is_repaired_once(void **state)
 }
 
 /* The second deletion comes soon after the first repair. */
-static void the_cib_need_not_show_the_loss(void **state)
+static void the_cib_need_not_show_the_loss(void **)
 {
-	(void)state;
 	for (int i = 0; i < 2; i++) {
 		assert_int_equal(show(JOINED, "", 1), 0);
 		assert_int_equal(show(JOINED, FEATURES, 6), 1);
@@ -88,9 +85,8 @@ static void the_cib_need_not_show_the_loss(void **state)
 	}
 }
 
-static void ordinary_events_end_no_dampening(void **state)
+static void ordinary_events_end_no_dampening(void **)
 {
-	(void)state;
 	assert_int_equal(show(LOST, "", 8), 0);
 	assert_int_equal(show(JOINED, "", 2), 0);
 	assert_int_equal(show(JOINED, OTHER_SCORE FEATURES, 60), 0);
@@ -101,18 +97,16 @@ static void ordinary_events_end_no_dampening(void **state)
 	assert_int_equal(show(JOINED, FEATURES, 60), 0);
 }
 
-static void a_refresh_is_repeated_only_if_it_was_not_taken(void **state)
+static void a_refresh_is_repeated_only_if_it_was_not_taken(void **)
 {
-	(void)state;
 	manager_answers = false;
 	assert_int_equal(show(JOINED, "", 16), 3);
 	manager_answers = true;
 	assert_int_equal(show(JOINED, "", 600), 1);
 }
 
-static void a_new_bridge_repairs_a_member_but_leaves_a_start_alone(void **state)
+static void a_new_bridge_repairs_a_member_but_leaves_a_start_alone(void **)
 {
-	(void)state;
 	memset(&erased, 0, sizeof(erased));
 	assert_int_equal(show(JOINED, "", 60), 1);
 	memset(&erased, 0, sizeof(erased));
@@ -131,5 +125,5 @@ int main(void)
 				       setup),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

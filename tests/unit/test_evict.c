@@ -9,14 +9,13 @@
 
 #include "fixture_evict.h"
 
-static void a_node_dead_on_the_disk_is_evicted_once_in_time_and_poisoned(void **state)
+static void a_node_dead_on_the_disk_is_evicted_once_in_time_and_poisoned(void **)
 {
 	struct lab *l = lab_of(2);
 	uint64_t incarnation = l->node[1].arb.incarnation;
 	uint64_t lost_ms = l->now_ms;
 	const struct evict_order *o;
 
-	(void)state;
 	lose_disk(l, 1);
 	while (l->node[0].orders == 0 && l->now_ms < lost_ms + 60000)
 		lab_run(l, 1);
@@ -37,12 +36,11 @@ static void a_node_dead_on_the_disk_is_evicted_once_in_time_and_poisoned(void **
 	free(l);
 }
 
-static void nobody_is_evicted_with_evict_off(void **state)
+static void nobody_is_evicted_with_evict_off(void **)
 {
 	struct lab *l = lab_of(2);
 	struct event e = { .type = EVENT_CONFIG };
 
-	(void)state;
 	l->policy.evict = false;
 	e.u.policy = l->policy;
 	send_event(l, 0, &e);
@@ -54,11 +52,10 @@ static void nobody_is_evicted_with_evict_off(void **state)
 	free(l);
 }
 
-static void without_quorum_or_vote_nobody_is_evicted(void **state)
+static void without_quorum_or_vote_nobody_is_evicted(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	send_quorate(l, 0, false);
 	lose_disk(l, 1);
 	wait_evict(l);
@@ -70,11 +67,10 @@ static void without_quorum_or_vote_nobody_is_evicted(void **state)
 	free(l);
 }
 
-static void all_disks_lost_by_all_nodes_evicts_nobody(void **state)
+static void all_disks_lost_by_all_nodes_evicts_nobody(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	lose_disk(l, 0);
 	lose_disk(l, 1);
 	lab_run(l, 30000);
@@ -88,11 +84,10 @@ static void all_disks_lost_by_all_nodes_evicts_nobody(void **state)
 	free(l);
 }
 
-static void a_path_that_is_back_in_time_saves_its_node(void **state)
+static void a_path_that_is_back_in_time_saves_its_node(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	lose_disk(l, 1);
 	lab_run(l, 5000);
 	l->node[1].path = true;
@@ -102,12 +97,11 @@ static void a_path_that_is_back_in_time_saves_its_node(void **state)
 	free(l);
 }
 
-static void a_node_that_left_cleanly_or_is_starting_is_left_alone(void **state)
+static void a_node_that_left_cleanly_or_is_starting_is_left_alone(void **)
 {
 	struct lab *l = lab_of(2);
 	struct event leave = { .type = EVENT_LEAVE };
 
-	(void)state;
 	send_event(l, 1, &leave);
 	lab_run(l, 100);
 	assert_true(l->node[1].left);
@@ -126,11 +120,10 @@ static void a_node_that_left_cleanly_or_is_starting_is_left_alone(void **state)
 	free(l);
 }
 
-static void a_managed_node_that_was_never_seen_running_is_left_alone(void **state)
+static void a_managed_node_that_was_never_seen_running_is_left_alone(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	l->node[1].up = false;
 	lab_run(l, 200);
 	lab_start(l, 0, 101);
@@ -142,11 +135,10 @@ static void a_managed_node_that_was_never_seen_running_is_left_alone(void **stat
 	free(l);
 }
 
-static void a_node_without_a_matched_hello_is_left_alone(void **state)
+static void a_node_without_a_matched_hello_is_left_alone(void **)
 {
 	struct lab *l = lab_new(2);
 
-	(void)state;
 	l->policy.evict = true;
 	lab_start(l, 0, 101);
 	lab_start(l, 1, 102);
@@ -162,11 +154,10 @@ static void a_node_without_a_matched_hello_is_left_alone(void **state)
 	free(l);
 }
 
-static void a_member_without_a_device_is_left_alone(void **state)
+static void a_member_without_a_device_is_left_alone(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	send_device(l, 0, 2, false);
 	lose_disk(l, 1);
 	wait_evict(l);
@@ -175,11 +166,10 @@ static void a_member_without_a_device_is_left_alone(void **state)
 	free(l);
 }
 
-static void a_node_that_is_not_in_the_ring_is_pacemakers_business(void **state)
+static void a_node_that_is_not_in_the_ring_is_pacemakers_business(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	l->node[1].up = false;
 	lab_run(l, 2200);
 	lab_view(l, 0, 6, all, 1);
@@ -202,11 +192,10 @@ static uint32_t count_held(const struct one *n)
 }
 
 /* Its reads take so long that some of them do not count. */
-static void a_busy_node_logs_once_what_is_held_up(void **state)
+static void a_busy_node_logs_once_what_is_held_up(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	send_device(l, 0, 2, false);
 	lose_disk(l, 1);
 	wait_evict(l);
@@ -221,11 +210,10 @@ static void a_busy_node_logs_once_what_is_held_up(void **state)
 	free(l);
 }
 
-static void the_dead_that_outweigh_the_living_are_left_alone(void **state)
+static void the_dead_that_outweigh_the_living_are_left_alone(void **)
 {
 	struct lab *l = lab_of(3);
 
-	(void)state;
 	lose_disk(l, 1);
 	lose_disk(l, 2);
 	wait_evict(l);
@@ -236,13 +224,12 @@ static void the_dead_that_outweigh_the_living_are_left_alone(void **state)
 
 /* Node 1's read shows the disk as it was when the read began, and ends when the disk goes on again.
  * Only the next read shows the last block of node 3. */
-static void what_a_slow_read_had_passed_by_is_old(void **state)
+static void what_a_slow_read_had_passed_by_is_old(void **)
 {
 	static struct slot before[NODES_MAX], after[NODES_MAX];
 	struct lab *l = lab_of(3);
 	struct one *n = &l->node[0];
 
-	(void)state;
 	lose_disk(l, 1);
 	lab_run(l, l->policy.evict_after_ms - 300);
 	while (!n->read_due)
@@ -264,12 +251,11 @@ static void what_a_slow_read_had_passed_by_is_old(void **state)
 	free(l);
 }
 
-static void a_member_that_is_not_in_the_node_list_weighs_nothing(void **state)
+static void a_member_that_is_not_in_the_node_list_weighs_nothing(void **)
 {
 	struct lab *l = lab_of(3);
 	struct event e = { .type = EVENT_NODELIST };
 
-	(void)state;
 	for (uint32_t k = 0; k < 2; k++) {
 		e.u.nodelist.node_id[k] = all[k];
 		e.u.nodelist.votes[k] = 1;
@@ -283,12 +269,11 @@ static void a_member_that_is_not_in_the_node_list_weighs_nothing(void **state)
 	free(l);
 }
 
-static void without_a_bridge_or_its_facts_nobody_is_evicted(void **state)
+static void without_a_bridge_or_its_facts_nobody_is_evicted(void **)
 {
 	struct lab *l = lab_of(2);
 	struct bridge_facts f = good_facts(l);
 
-	(void)state;
 	f.connected = false;
 	send_facts(l, 0, &f);
 	lose_disk(l, 1);
@@ -328,13 +313,12 @@ static void without_a_bridge_or_its_facts_nobody_is_evicted(void **state)
 	free(l);
 }
 
-static void maintenance_protects_unless_it_is_configured_otherwise(void **state)
+static void maintenance_protects_unless_it_is_configured_otherwise(void **)
 {
 	struct lab *l = lab_of(2);
 	struct bridge_facts f = good_facts(l);
 	struct event e = { .type = EVENT_CONFIG };
 
-	(void)state;
 	l->policy.evict_in_maintenance = true;
 	e.u.policy = l->policy;
 	send_event(l, 0, &e);
@@ -346,11 +330,10 @@ static void maintenance_protects_unless_it_is_configured_otherwise(void **state)
 	free(l);
 }
 
-static void a_node_that_is_or_was_fenced_since_its_last_beat_is_not_fenced_again(void **state)
+static void a_node_that_is_or_was_fenced_since_its_last_beat_is_not_fenced_again(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	lose_disk(l, 1);
 	lab_run(l, 3000);
 	send_fenced(l, 0, 2, FENCING_STARTED, l->now_ms);
@@ -364,11 +347,10 @@ static void a_node_that_is_or_was_fenced_since_its_last_beat_is_not_fenced_again
 	free(l);
 }
 
-static void a_fencing_before_its_last_beat_does_not_count(void **state)
+static void a_fencing_before_its_last_beat_does_not_count(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	send_fenced(l, 0, 2, FENCING_DONE, l->now_ms - 3000);
 	send_fenced(l, 0, 2, FENCING_FAILED, l->now_ms);
 	lab_run(l, 3000);
@@ -378,12 +360,11 @@ static void a_fencing_before_its_last_beat_does_not_count(void **state)
 	free(l);
 }
 
-static void an_administrator_passes_the_same_gates(void **state)
+static void an_administrator_passes_the_same_gates(void **)
 {
 	struct lab *l = lab_of(3);
 	struct bridge_facts f = good_facts(l);
 
-	(void)state;
 	assert_int_equal(ask(l, 0, 1, EVICT_ASK_EVICT), EVICT_GATE_SELF);
 	assert_int_equal(ask(l, 0, 9, EVICT_ASK_EVICT), EVICT_GATE_UNKNOWN_NODE);
 	f.maintenance = true;
@@ -403,13 +384,12 @@ static void an_administrator_passes_the_same_gates(void **state)
 	free(l);
 }
 
-static void a_disobedient_node_is_evicted_and_one_that_stops_is_not(void **state)
+static void a_disobedient_node_is_evicted_and_one_that_stops_is_not(void **)
 {
 	struct lab *l = lab_of(3);
 	struct bridge_facts f = good_facts(l);
 	const struct evict_order *o;
 
-	(void)state;
 	/* Its vote is a danger, so even the only current copy does not protect it. */
 	f.node[2].no_successor = true;
 	send_facts(l, 0, &f);
@@ -485,11 +465,10 @@ static struct evict_order after_unfitness(bool on_score, bool others_fit)
 	return o;
 }
 
-static void an_unfit_node_is_evicted_only_on_score_and_by_fit_ones(void **state)
+static void an_unfit_node_is_evicted_only_on_score_and_by_fit_ones(void **)
 {
 	struct evict_order o = after_unfitness(true, true);
 
-	(void)state;
 	assert_true(o.id != 0);
 	assert_int_equal(o.why, EVICT_UNFIT);
 	assert_true(after_unfitness(false, true).id == 0);
@@ -523,18 +502,16 @@ static bool evicted_after_return(bool passed)
 }
 
 /* It would be fenced again after each boot, for as long as its cable is out. */
-static void a_node_that_comes_back_unfit_is_not_evicted_again(void **state)
+static void a_node_that_comes_back_unfit_is_not_evicted_again(void **)
 {
-	(void)state;
 	assert_true(evicted_after_return(true));
 	assert_false(evicted_after_return(false));
 }
 
-static void a_node_that_comes_back_is_given_the_time_to_start(void **state)
+static void a_node_that_comes_back_is_given_the_time_to_start(void **)
 {
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	/* The node loses its power and is not fenced. Its corosync is back long before its
 	 * daemon writes. */
 	l->node[1].up = false;
@@ -553,12 +530,11 @@ static void a_node_that_comes_back_is_given_the_time_to_start(void **state)
 
 /* In its next round the node loses its vote because of what it has read. Until then it must not
  * evict any node. */
-static void a_node_that_yields_to_a_fit_node_evicts_nobody(void **state)
+static void a_node_that_yields_to_a_fit_node_evicts_nobody(void **)
 {
 	struct event e = { .type = EVENT_FITNESS };
 	struct lab *l = lab_of(3);
 
-	(void)state;
 	e.u.fitness.score_max = 1;
 	send_event(l, 0, &e);
 	assert_int_equal(ask(l, 0, 3, EVICT_ASK_EVICT), EVICT_GATE_NO_VOTE);
@@ -595,5 +571,5 @@ int main(void)
 		cmocka_unit_test(a_node_that_comes_back_is_given_the_time_to_start),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -9,11 +9,10 @@
 
 #include "fixture_evict.h"
 
-static void exactly_the_lowest_asks_and_the_next_takes_over(void **state)
+static void exactly_the_lowest_asks_and_the_next_takes_over(void **)
 {
 	struct lab *l = lab_evicting(3);
 
-	(void)state;
 	assert_int_equal(l->node[1].orders, 0);
 	assert_int_equal(held(&l->node[1], l->now_ms, 3), EVICT_GATE_NOT_ELECTED);
 	/* The first evictor fences no node, and stays alive. */
@@ -24,11 +23,10 @@ static void exactly_the_lowest_asks_and_the_next_takes_over(void **state)
 	free(l);
 }
 
-static void the_next_takes_over_soon_when_the_evictor_dies(void **state)
+static void the_next_takes_over_soon_when_the_evictor_dies(void **)
 {
 	struct lab *l = lab_evicting(4);
 
-	(void)state;
 	l->node[0].up = false;
 	lab_run(l, l->policy.dead_ms + 1000);
 	/* Its bridge may still be trying. */
@@ -39,11 +37,10 @@ static void the_next_takes_over_soon_when_the_evictor_dies(void **state)
 	free(l);
 }
 
-static void the_next_does_not_fence_a_node_that_is_fenced_by_now(void **state)
+static void the_next_does_not_fence_a_node_that_is_fenced_by_now(void **)
 {
 	struct lab *l = lab_evicting(4);
 
-	(void)state;
 	l->node[0].up = false;
 	send_fenced(l, 1, 4, FENCING_DONE, l->now_ms);
 	send_fenced(l, 2, 4, FENCING_DONE, l->now_ms);
@@ -66,13 +63,12 @@ static void report(struct lab *l, uint32_t i, const struct evict_order *o,
 	send_event(l, i, &e);
 }
 
-static void a_failed_order_is_reported_and_ends_when_it_is_given_up(void **state)
+static void a_failed_order_is_reported_and_ends_when_it_is_given_up(void **)
 {
 	static struct arb_status s;
 	struct lab *l = lab_evicting(2);
 	struct evict_order o;
 
-	(void)state;
 	o = *order_for(&l->node[0], 2);
 	report(l, 0, &o, EVICT_FAILED, 2);
 	arb_report(&l->node[0].arb, l->now_ms, &s);
@@ -93,12 +89,11 @@ static void a_failed_order_is_reported_and_ends_when_it_is_given_up(void **state
 }
 
 /* The next attempt is a new request. A request that was made cannot be taken back. */
-static void maintenance_takes_back_what_failed_and_waits_to_be_asked_again(void **state)
+static void maintenance_takes_back_what_failed_and_waits_to_be_asked_again(void **)
 {
 	struct lab *l = lab_evicting(2);
 	struct bridge_facts f = good_facts(l);
 
-	(void)state;
 	report(l, 0, order_for(&l->node[0], 2), EVICT_REQUESTED, 1);
 	f.maintenance = true;
 	f.node[1].maintenance = true;
@@ -120,11 +115,10 @@ static void maintenance_takes_back_what_failed_and_waits_to_be_asked_again(void 
 	free(l);
 }
 
-static void a_bridge_that_reports_nothing_is_given_up_at_the_deadline(void **state)
+static void a_bridge_that_reports_nothing_is_given_up_at_the_deadline(void **)
 {
 	struct lab *l = lab_evicting(2);
 
-	(void)state;
 	assert_true(order_for(&l->node[0], 2)->id != 0);
 	lab_run(l, EVICT_DEADLINE_MS + 6000);
 	assert_true(order_for(&l->node[0], 2)->id == 0);
@@ -132,11 +126,10 @@ static void a_bridge_that_reports_nothing_is_given_up_at_the_deadline(void **sta
 	free(l);
 }
 
-static void an_order_is_withdrawn_by_the_targets_next_incarnation_and_its_poison_ends(void **state)
+static void an_order_is_withdrawn_by_the_targets_next_incarnation_and_its_poison_ends(void **)
 {
 	struct lab *l = lab_evicting(2);
 
-	(void)state;
 	assert_false(order_for(&l->node[0], 2)->withdrawn);
 	lab_start(l, 1, 202);
 	introduce(l, 1);
@@ -148,22 +141,20 @@ static void an_order_is_withdrawn_by_the_targets_next_incarnation_and_its_poison
 	free(l);
 }
 
-static void an_order_is_withdrawn_with_the_vote(void **state)
+static void an_order_is_withdrawn_with_the_vote(void **)
 {
 	struct lab *l = lab_evicting(2);
 
-	(void)state;
 	lose_disk(l, 0);
 	lab_run(l, 3000);
 	assert_true(order_for(&l->node[0], 2)->withdrawn);
 	free(l);
 }
 
-static void a_new_ring_takes_back_what_the_fencer_was_not_asked_yet(void **state)
+static void a_new_ring_takes_back_what_the_fencer_was_not_asked_yet(void **)
 {
 	struct lab *l = lab_evicting(3);
 
-	(void)state;
 	assert_false(order_for(&l->node[0], 3)->withdrawn);
 	/* It may have left and come back with another incarnation between the rings. */
 	for (uint32_t i = 0; i < 3; i++)
@@ -176,12 +167,11 @@ static void a_new_ring_takes_back_what_the_fencer_was_not_asked_yet(void **state
 	free(l);
 }
 
-static void poison_outlives_the_evictors_restart(void **state)
+static void poison_outlives_the_evictors_restart(void **)
 {
 	struct lab *l = lab_evicting(2);
 	uint64_t incarnation = l->node[1].arb.incarnation;
 
-	(void)state;
 	memset(l->node[0].order, 0, sizeof(l->node[0].order));
 	lab_start(l, 0, 101);
 	introduce(l, 0);
@@ -194,12 +184,11 @@ static void poison_outlives_the_evictors_restart(void **state)
 }
 
 /* Its target may have come back since, with a slot that still shows its previous incarnation. */
-static void a_restarted_evictor_does_not_go_on_for_silence_alone(void **state)
+static void a_restarted_evictor_does_not_go_on_for_silence_alone(void **)
 {
 	struct bridge_facts f;
 	struct lab *l = lab_evicting(2);
 
-	(void)state;
 	memset(l->node[0].order, 0, sizeof(l->node[0].order));
 	l->node[0].orders = 0;
 	lab_start(l, 0, 101);
@@ -228,12 +217,11 @@ static struct lab *lab_restarted_in_silence(void)
 }
 
 /* Its slot is from before the boot. Its qarbd starts late, and then cannot reach the disk. */
-static void a_restarted_evictor_spares_a_node_that_boots(void **state)
+static void a_restarted_evictor_spares_a_node_that_boots(void **)
 {
 	struct event hello = { .type = EVENT_HELLO };
 	struct lab *l = lab_restarted_in_silence();
 
-	(void)state;
 	hello.u.hello.node_id = 2;
 	hello.u.hello.incarnation = l->node[1].arb.incarnation + 1;
 	hello.u.hello.sequence = HELLO_CUT_OFF;
@@ -249,11 +237,10 @@ static void a_restarted_evictor_spares_a_node_that_boots(void **state)
 	free(l);
 }
 
-static void a_member_that_never_had_a_daemon_is_spared(void **state)
+static void a_member_that_never_had_a_daemon_is_spared(void **)
 {
 	struct lab *l = lab_new(2);
 
-	(void)state;
 	l->policy.evict = true;
 	lab_start(l, 0, 101);
 	introduce(l, 0);
@@ -263,11 +250,10 @@ static void a_member_that_never_had_a_daemon_is_spared(void **state)
 	free(l);
 }
 
-static void an_order_that_has_expired_is_repeated(void **state)
+static void an_order_that_has_expired_is_repeated(void **)
 {
 	struct lab *l = lab_evicting(2);
 
-	(void)state;
 	lab_run(l, 170000);
 	assert_int_equal(l->node[0].orders, 1);
 	lab_run(l, 20000);
@@ -276,12 +262,11 @@ static void an_order_that_has_expired_is_repeated(void **state)
 }
 
 /* Orders survive the bridge: its successor gets them. */
-static void an_order_outlives_the_bridge(void **state)
+static void an_order_outlives_the_bridge(void **)
 {
 	struct lab *l = lab_evicting(2);
 	struct bridge_facts f = good_facts(l);
 
-	(void)state;
 	f.connected = false;
 	send_facts(l, 0, &f);
 	lab_run(l, 5000);
@@ -315,5 +300,5 @@ int main(void)
 		cmocka_unit_test(an_order_outlives_the_bridge),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

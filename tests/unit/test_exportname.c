@@ -14,7 +14,7 @@
 
 static const char longest[] = "a23456789012345678901234567890123456789012345678901234567890123";
 
-static void what_is_no_name_is_refused(void **state)
+static void what_is_no_name_is_refused(void **)
 {
 	static const char *const wrong[] = {
 		"",
@@ -49,7 +49,6 @@ static void what_is_no_name_is_refused(void **state)
 	};
 	struct export_name e;
 
-	(void)state;
 	memset(&e, 0x5a, sizeof(e));
 	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 		if (exportname_parse(wrong[i], &e))
@@ -58,7 +57,7 @@ static void what_is_no_name_is_refused(void **state)
 	assert_int_equal(e.cluster[0], 0x5a);
 }
 
-static void each_name_is_read_as_it_was_written(void **state)
+static void each_name_is_read_as_it_was_written(void **)
 {
 	static const char *const right[] = {
 		"a",
@@ -73,7 +72,6 @@ static void each_name_is_read_as_it_was_written(void **state)
 	char text[EXPORTNAME_SIZE];
 	struct export_name e;
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(right); i++) {
 		if (!exportname_parse(right[i], &e))
 			fail_msg("'%s' is refused", right[i]);
@@ -96,5 +94,5 @@ int main(void)
 		cmocka_unit_test(each_name_is_read_as_it_was_written),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

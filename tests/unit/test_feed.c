@@ -12,9 +12,8 @@
 static enum event_type seen[16];
 static size_t seen_count;
 
-static void record(void *user, struct event *e)
+static void record(void *, struct event *e)
 {
-	(void)user;
 	assert_true(seen_count < 16);
 	seen[seen_count++] = e->type;
 }
@@ -28,7 +27,7 @@ static void record(void *user, struct event *e)
 		seen_count = 0;                                                                    \
 	} while (0)
 
-static void only_changes_are_sent_until_corosync_restarts(void **state)
+static void only_changes_are_sent_until_corosync_restarts(void **)
 {
 	struct feed f = { .emit = record, .node_id = 1 };
 	struct voter_report r = { .host_life = 7,
@@ -36,7 +35,6 @@ static void only_changes_are_sent_until_corosync_restarts(void **state)
 				  .members = { 2, { 1, 2 } },
 				  .peer_registered = { true, true } };
 
-	(void)state;
 	feed_corosync(&f, &r);
 	EXPECT(EVENT_COROSYNC, EVENT_DEVICE, EVENT_VIEW, EVENT_PEER_DEVICE, EVENT_QUORATE);
 	r.quorate = true;
@@ -48,13 +46,12 @@ static void only_changes_are_sent_until_corosync_restarts(void **state)
 	EXPECT(EVENT_COROSYNC, EVENT_DEVICE, EVENT_VIEW, EVENT_PEER_DEVICE, EVENT_QUORATE);
 }
 
-static void a_longer_watchdog_time_comes_before_its_lease(void **state)
+static void a_longer_watchdog_time_comes_before_its_lease(void **)
 {
 	struct feed f = { .emit = record };
 	struct policy policy = { .hold_ms = 500 };
-	struct nodelist nodes = { 0 };
+	struct nodelist nodes = {};
 
-	(void)state;
 	feed_watchdog(&f, &policy, 5000);
 	policy.hold_ms = 900;
 	feed_config(&f, &policy, &nodes, false, 5000);
@@ -65,14 +62,13 @@ static void a_longer_watchdog_time_comes_before_its_lease(void **state)
 	EXPECT(EVENT_CONFIG, EVENT_NODELIST, EVENT_WATCHDOG);
 }
 
-static void what_protects_a_node_comes_before_the_reports(void **state)
+static void what_protects_a_node_comes_before_the_reports(void **)
 {
 	struct feed f = { .emit = record };
 	static struct bridge_record r = { .facts.known = true,
 					  .report_count = 1,
 					  .report[0].id = 3 };
 
-	(void)state;
 	(void)fencings_add(&r.fenced, &(struct fencing_seen){ .node_id = 2, .at_ms = 50 });
 	feed_bridge(&f, &r);
 	(void)fencings_add(&r.fenced, &(struct fencing_seen){ .node_id = 2, .at_ms = 40 });
@@ -88,5 +84,5 @@ int main(void)
 		cmocka_unit_test(what_protects_a_node_comes_before_the_reports),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -24,70 +24,42 @@ static struct {
 	bool result_ok;
 } mock;
 
-static int mock_connect(stonith_t *st, const char *name, int *fd)
+static int mock_connect(stonith_t *st, const char *, int *)
 {
-	(void)name;
-	(void)fd;
 	st->state = stonith_connected_command;
 	return pcmk_ok;
 }
 
-static int mock_disconnect(stonith_t *st)
+static int mock_disconnect(stonith_t *)
 {
-	(void)st;
 	return pcmk_ok;
 }
 
-static int mock_register(stonith_t *st, const char *event,
-			 void (*notify)(stonith_t *st, stonith_event_t *event))
+static int mock_register(stonith_t *, const char *, void (*)(stonith_t *, stonith_event_t *))
 {
-	(void)st;
-	(void)event;
-	(void)notify;
 	return pcmk_ok;
 }
 
-static int mock_remove(stonith_t *st, const char *event)
+static int mock_remove(stonith_t *, const char *)
 {
-	(void)st;
-	(void)event;
 	return pcmk_ok;
 }
 
-static int mock_register_callback(stonith_t *st, int call_id, int timeout, int options, void *user,
-				  const char *name,
-				  void (*callback)(stonith_t *st, stonith_callback_data_t *data))
+static int mock_register_callback(stonith_t *, int, int, int, void *, const char *,
+				  void (*)(stonith_t *, stonith_callback_data_t *))
 {
-	(void)st;
-	(void)call_id;
-	(void)timeout;
-	(void)options;
-	(void)user;
-	(void)name;
-	(void)callback;
 	return 1;
 }
 
-static int mock_history(stonith_t *st, int options, const char *node, stonith_history_t **history,
-			int timeout)
+static int mock_history(stonith_t *, int, const char *, stonith_history_t **history, int timeout)
 {
-	(void)st;
-	(void)options;
-	(void)node;
 	*history = mock.history;
 	mock.history_timeout_s = timeout;
 	return mock.history_rc;
 }
 
-static int mock_fence(stonith_t *st, int options, const char *node, const char *action, int timeout,
-		      int tolerance)
+static int mock_fence(stonith_t *, int, const char *, const char *, int, int)
 {
-	(void)st;
-	(void)options;
-	(void)node;
-	(void)action;
-	(void)timeout;
-	(void)tolerance;
 	return ++mock.fence_count;
 }
 
@@ -109,32 +81,27 @@ stonith_t *stonith_api_new(void)
 	return &mock_api;
 }
 
-void stonith_api_delete(stonith_t *st)
+void stonith_api_delete(stonith_t *)
 {
-	(void)st;
 }
 
-static void on_result(uint64_t token, bool ok, const char *text)
+static void on_result(uint64_t, bool ok, const char *)
 {
-	(void)token;
-	(void)text;
 	mock.result_count++;
 	mock.result_ok = ok;
 }
 
-static int connect_again(void **state)
+static int connect_again(void **)
 {
-	(void)state;
 	memset(&mock, 0, sizeof(mock));
 	return fencer_connect(&mock.bridge, on_result) == RC_OK && mock.bridge.fencer ? 0 : -1;
 }
 
 /* The daemon takes a bridge that is silent for 2 s for gone. */
-static void a_fencer_that_hangs_does_not_hold_the_bridge_up(void **state)
+static void a_fencer_that_hangs_does_not_hold_the_bridge_up(void **)
 {
 	int library_ms;
 
-	(void)state;
 	assert_int_equal(fencer_history(""), RC_OK);
 	/* st_client.c, from Pacemaker 2.1.5 to 3.0.2; 0 and less would be other times. */
 	library_ms = 1000 * (mock.history_timeout_s + 60);
@@ -142,11 +109,10 @@ static void a_fencer_that_hangs_does_not_hold_the_bridge_up(void **state)
 }
 
 /* The library would first wait for the missing answer, for as long as a fencing may take. */
-static void nothing_is_asked_of_a_fencer_that_owes_an_answer(void **state)
+static void nothing_is_asked_of_a_fencer_that_owes_an_answer(void **)
 {
 	const struct bridge_action order = { .type = BRIDGE_ASK_FENCE, .name = "beta" };
 
-	(void)state;
 	mock.history_rc = -ECOMM;
 	assert_int_equal(fencer_history("beta"), RC_AGAIN);
 	fencer_fence(&order);
@@ -177,9 +143,8 @@ static void add_to_history(const char *target, int state, time_t completed, long
 	mock.history = h;
 }
 
-static void the_history_is_reported_in_the_order_of_its_ends(void **state)
+static void the_history_is_reported_in_the_order_of_its_ends(void **)
 {
-	(void)state;
 	add_to_history("a", st_done, 100, 9);
 	add_to_history("e", st_exec, 0, 0);
 	add_to_history("c", st_done, 200, 7);
@@ -202,5 +167,5 @@ int main(void)
 				       connect_again),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

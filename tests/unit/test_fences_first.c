@@ -33,43 +33,43 @@
 
 static const struct {
 	const char *resources, *sections;
-	const char *reason; /* a part of it; NULL: Pacemaker fences first */
+	const char *reason; /* a part of it; nullptr: Pacemaker fences first */
 } table[] = {
-	{ POWER WEB(""), "", NULL },
+	{ POWER WEB(""), "", nullptr },
 	{ POWER, PROPERTY("stonith-enabled", "No"), "stonith-enabled is false" },
-	{ POWER, OVERRULED("enabled", "false", "true"), NULL },
-	{ POWER, OVERRULED("watchdog-timeout", "10", "0"), NULL },
+	{ POWER, OVERRULED("enabled", "false", "true"), nullptr },
+	{ POWER, OVERRULED("watchdog-timeout", "10", "0"), nullptr },
 	{ POWER, PROPERTY("fencing-enabled", "0"), "fencing-enabled is false" },
 	{ POWER, PROPERTY("startup-fencing", "off"), "startup-fencing is false" },
 	{ POWER, PROPERTIES("<rule/>" PAIR("startup-fencing", "off")), "startup-fencing" },
-	{ POWER, PROPERTY("startup-fencing", "true"), NULL },
-	{ POWER, PROPERTY("stop-orphan-resources", "false"), NULL },
-	{ POWER, PROPERTY("maintenance-mode", "true"), NULL },
-	{ POWER, PROPERTY("no-quorum-policy", "ignore"), NULL },
+	{ POWER, PROPERTY("startup-fencing", "true"), nullptr },
+	{ POWER, PROPERTY("stop-orphan-resources", "false"), nullptr },
+	{ POWER, PROPERTY("maintenance-mode", "true"), nullptr },
+	{ POWER, PROPERTY("no-quorum-policy", "ignore"), nullptr },
 	/* sbd */
 	{ "", PROPERTY("have-watchdog", "true"), "force n1 off" },
 	{ "", PROPERTY("stonith-watchdog-timeout", "10s"), "loss of quorum" },
 	{ POWER, PROPERTY("stonith-watchdog-timeout", "-1"), "loss of quorum" },
 	{ DEVICE("sbd", ""), PROPERTY("fencing-watchdog-timeout", "10"), "loss of quorum" },
-	{ POWER, PROPERTY("stonith-watchdog-timeout", "0s"), NULL },
+	{ POWER, PROPERTY("stonith-watchdog-timeout", "0s"), nullptr },
 	{ DEVICE("sbd", ""), "", "leave n1 running" },
 	{ "<primitive id='s' class='stonith' type='external/sbd'/>", "", "leave n1 running" },
 	{ POWER DEVICE("sbd", ""), LEVELS(LEVEL("apc") LEVEL("sbd")), "leave n1 running" },
-	{ POWER DEVICE("sbd", ""), LEVELS(LEVEL("sbd,apc")), NULL },
+	{ POWER DEVICE("sbd", ""), LEVELS(LEVEL("sbd,apc")), nullptr },
 	/* Which nodes a device can fence */
 	{ WEB(""), "", "force n1 off" },
-	{ DEVICE("apc", PARAM("pcmk_host_list", "N1, n2")), "", NULL },
+	{ DEVICE("apc", PARAM("pcmk_host_list", "N1, n2")), "", nullptr },
 	{ DEVICE("apc", PARAM("pcmk_host_list", "n1 n22 n")), "", "force n2 off" },
-	{ DEVICE("apc", PARAM("pcmk_host_map", "n1:1,2;n2=3")), "", NULL },
+	{ DEVICE("apc", PARAM("pcmk_host_map", "n1:1,2;n2=3")), "", nullptr },
 	{ DEVICE("apc", PARAM("pcmk_host_map", "n1:n2,n2")), "", "force n2 off" },
 	{ DEVICE("apc", PARAM("pcmk_host_check", "static-list")), "", "force n1 off" },
-	{ DEVICE("apc", PARAM("pcmk_host_check", "none") PARAM("pcmk_host_list", "x")), "", NULL },
+	{ DEVICE("apc", PARAM("pcmk_host_check", "none") PARAM("pcmk_host_list", "x")), "", nullptr },
 	{ DEVICE("apc", META("target-role", "stopped")), "", "force n1 off" },
 	{ IN("clone", META("target-role", "Stopped") POWER), "", "force n1 off" },
 	{ POWER, BAN("n1"), "force n2 off" },
-	{ POWER DEVICE("ilo", PARAM("pcmk_host_list", "n2")), BAN("n1"), NULL },
+	{ POWER DEVICE("ilo", PARAM("pcmk_host_list", "n2")), BAN("n1"), nullptr },
 	{ "<template id='t' class='stonith'/>", "", "force n1 off" },
-	{ "<template id='t' class='stonith'/><primitive id='p' template='t'/>", "", NULL },
+	{ "<template id='t' class='stonith'/><primitive id='p' template='t'/>", "", nullptr },
 	/* What it does to them */
 	{ SCSI, "", "leave n1 running" },
 	{ POWER DEVICE("mpath", ""), "", "leave n1 running" },
@@ -78,41 +78,41 @@ static const struct {
 	{ DEVICE("qarb", ""), "", "force n1 off" },
 	{ POWER DEVICE("qarb", PARAM("unsafe_silence", "1")), "", "leave n1 running" },
 	/* Levels */
-	{ POWER DEVICE("qarb", ""), LEVELS(LEVEL("apc") LEVEL("qarb")), NULL },
-	{ POWER DEVICE("kdump", ""), LEVELS(LEVEL("kdump") LEVEL("apc")), NULL },
+	{ POWER DEVICE("qarb", ""), LEVELS(LEVEL("apc") LEVEL("qarb")), nullptr },
+	{ POWER DEVICE("kdump", ""), LEVELS(LEVEL("kdump") LEVEL("apc")), nullptr },
 	{ POWER DEVICE("kdump", ""), LEVELS(LEVEL_FOR("target='n2'", "kdump")), "force n2 off" },
-	{ POWER SCSI, LEVELS(LEVEL("scsi,apc")), NULL },
+	{ POWER SCSI, LEVELS(LEVEL("scsi,apc")), nullptr },
 	{ POWER SCSI, LEVELS(LEVEL("apc") LEVEL("scsi")), "leave n1 running" },
 	{ POWER, LEVELS(LEVEL("apc,gone")), "force n1 off" },
 	{ POWER, LEVELS(LEVEL_FOR("target-attribute='rack' target-value='b'", "x")), "n2 off" },
-	{ POWER, LEVELS(LEVEL_FOR("target-pattern='('", "x")), NULL },
+	{ POWER, LEVELS(LEVEL_FOR("target-pattern='('", "x")), nullptr },
 	{ POWER DEVICE("kdump", ""), LEVELS(LEVEL_FOR("target='n2'", "kdump") LEVEL("apc")),
 	  "force n2 off" },
 	{ POWER DEVICE("kdump", ""), LEVELS(LEVEL("kdump,apc")), "force n1 off" },
 	{ POWER, LEVELS(LEVEL_FOR("target='n1' index='1'", "apc")
 			LEVEL_FOR("target='n1' index='1'", "x")), "force n1 off" },
-	{ POWER SCSI, LEVELS(LEVEL_FOR("target-pattern='n' index='9'", "apc")), NULL },
+	{ POWER SCSI, LEVELS(LEVEL_FOR("target-pattern='n' index='9'", "apc")), nullptr },
 	{ POWER SCSI, LEVELS(LEVEL_FOR("target-pattern='n' index='10'", "apc")), "leave n1" },
 	{ POWER SCSI, LEVELS(LEVEL_FOR("target='n1' index='10'", "apc") LEVEL("scsi")), "leave n1" },
-	{ POWER, LEVELS(LEVEL_FOR("target='n1' index='10'", "x")), NULL },
-	{ POWER, LEVELS(LEVEL_FOR("target-pattern='2'", "x") LEVEL("apc")), NULL },
+	{ POWER, LEVELS(LEVEL_FOR("target='n1' index='10'", "x")), nullptr },
+	{ POWER, LEVELS(LEVEL_FOR("target-pattern='2'", "x") LEVEL("apc")), nullptr },
 	{ POWER SCSI, LEVELS(LEVEL_FOR("target-pattern='2'", "scsi") LEVEL("apc")), "leave n2" },
 	/* A device that may be unusable counts, for better and for worse. */
-	{ POWER, HEALTH_RULE, NULL },
+	{ POWER, HEALTH_RULE, nullptr },
 	{ POWER SCSI, HEALTH_RULE, "leave n1 running" },
 	{ POWER DEVICE("sbd", ""), HEALTH_RULE LEVELS(LEVEL("apc") LEVEL("sbd")), "leave n1" },
 	{ POWER, HEALTH_RULE PROPERTY("stonith-watchdog-timeout", "10s"), "loss of quorum" },
 	{ DEVICE("kdump", ""), HEALTH_RULE, "force n1 off" },
 	/* requires */
 	{ POWER WEB(META("requires", "quorum")), "", "resource web" },
-	{ POWER WEB(META("requires", "unfencing")), "", NULL },
+	{ POWER WEB(META("requires", "unfencing")), "", nullptr },
 	{ POWER IN("group", META("requires", "nothing") WEB("")), "", "resource web" },
 	{ POWER "<bundle id='b'>" META("requires", "quorum") "</bundle>", "", "resource b" },
 	{ POWER "<template id='t'>" META("requires", "quorum") "</template>"
 	  "<primitive id='p' template='t'/>", "", "resource p" },
 	{ POWER WEB(""), IN("rsc_defaults", META("requires", "quorum")), "resource web" },
 	{ POWER WEB(META("requires", "fencing")), IN("rsc_defaults", META("requires", "quorum")),
-	  NULL },
+	  nullptr },
 };
 /* clang-format on */
 
@@ -136,12 +136,11 @@ static struct fences_first decide_with(const char *resources, const char *sectio
 	return decide(text);
 }
 
-static void without_a_cib_nothing_is_known(void **state)
+static void without_a_cib_nothing_is_known(void **)
 {
 	static const char *const texts[] = { "", "<cib><configuration>", "<cib/>",
 					     "<x><configuration/></x>" };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(texts); i++) {
 		struct fences_first f = decide(texts[i]);
 
@@ -152,34 +151,32 @@ static void without_a_cib_nothing_is_known(void **state)
 	assert_false(decide(IN("cib", IN("configuration", IN("resources", POWER)))).fences_first);
 }
 
-static void the_configuration_decides(void **state)
+static void the_configuration_decides(void **)
 {
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		const char *reason = table[i].reason;
 		struct fences_first f = decide_with(table[i].resources, table[i].sections);
 
-		if (!f.known || f.fences_first != (reason == NULL) ||
-		    (reason != NULL && strstr(f.reason, reason) == NULL))
+		if (!f.known || f.fences_first != (reason == nullptr) ||
+		    (reason != nullptr && strstr(f.reason, reason) == nullptr))
 			fail_msg("%s %s: '%s'", table[i].resources, table[i].sections, f.reason);
-		assert_int_equal(f.leaves_running, strstr(f.reason, "may leave") != NULL ||
-							   strstr(f.reason, "may rely") != NULL);
+		assert_int_equal(f.leaves_running, strstr(f.reason, "may leave") != nullptr ||
+							   strstr(f.reason, "may rely") != nullptr);
 	}
 }
 
-static void another_reason_does_not_hide_that_a_node_is_left_running(void **state)
+static void another_reason_does_not_hide_that_a_node_is_left_running(void **)
 {
 	static const char text[] = "<cib><configuration>" PROPERTY("startup-fencing", "false")
 		IN("nodes", NODES) IN("resources", SCSI) "</configuration></cib>";
 
-	(void)state;
 	assert_true(decide(text).leaves_running);
 }
 
 static bool has_diskless_sbd(const char *text)
 {
 	xmlNode *configuration = cibxml_parse(text);
-	bool has = fences_first_has_diskless_sbd(NULL, configuration);
+	bool has = fences_first_has_diskless_sbd(nullptr, configuration);
 
 	cibxml_free(configuration);
 	return has;
@@ -188,16 +185,15 @@ static bool has_diskless_sbd(const char *text)
 #define SBD_AND(runs, devices)                                                                     \
 	IN("configuration", PROPERTY("have-watchdog", runs) IN("resources", devices))
 
-static void sbd_has_a_disk_if_a_device_uses_one(void **state)
+static void sbd_has_a_disk_if_a_device_uses_one(void **)
 {
-	(void)state;
 	assert_true(has_diskless_sbd(SBD_AND("true", "")));
 	assert_true(has_diskless_sbd(SBD_AND("true", POWER)));
 	assert_false(has_diskless_sbd(SBD_AND("true", POWER DEVICE("sbd", ""))));
 	assert_false(has_diskless_sbd(SBD_AND("false", POWER)));
 }
 
-static void only_the_conditions_of_the_bridge_forbid_the_eviction_of_a_hang(void **state)
+static void only_the_conditions_of_the_bridge_forbid_the_eviction_of_a_hang(void **)
 {
 	static const struct {
 		const char *resources, *sections, *obstacle;
@@ -211,7 +207,6 @@ static void only_the_conditions_of_the_bridge_forbid_the_eviction_of_a_hang(void
 		{ SCSI, "", "fencing may leave the node running" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct fences_first f = decide_with(cases[i].resources, cases[i].sections);
 
@@ -249,9 +244,8 @@ static const struct {
 };
 /* clang-format on */
 
-static void pacemaker_waits_for_sbd_only_if_nothing_starts_sooner(void **state)
+static void pacemaker_waits_for_sbd_only_if_nothing_starts_sooner(void **)
 {
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(sbd_table); i++) {
 		struct fences_first f = decide_with(sbd_table[i].resources, sbd_table[i].sections);
 

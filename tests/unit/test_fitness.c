@@ -34,29 +34,26 @@ static const char *after(const char *results)
 	return passes;
 }
 
-static void the_first_result_decides_and_then_as_many_in_a_row_as_tko_says(void **state)
+static void the_first_result_decides_and_then_as_many_in_a_row_as_tko_says(void **)
 {
-	(void)state;
 	assert_string_equal(after("ppFFFFppppp"), "ppppFFFFppp");
 	assert_string_equal(after("FFppp"), "FFFFp");
 	assert_string_equal(after("pLFLp"), "pppFF");
 }
 
-static void a_check_that_flaps_changes_nothing(void **state)
+static void a_check_that_flaps_changes_nothing(void **)
 {
-	(void)state;
 	assert_string_equal(after("pFFpFFpFFp"), "pppppppppp");
 	assert_string_equal(after("FppFppFppF"), "FFFFFFFFFF");
 }
 
-static void a_node_is_fit_when_its_score_reaches_the_minimum(void **state)
+static void a_node_is_fit_when_its_score_reaches_the_minimum(void **)
 {
 	struct heuristics h = { .count = 2, .min_score = 2 };
 	struct check_states s = { .count = 2 };
 	struct check_outcome failed = { .result = CHECK_FAILED };
 	struct fitness f;
 
-	(void)state;
 	h.check[0] = gateway;
 	h.check[0].interval_ms = 2000;
 	h.check[0].timeout_ms = 1000;
@@ -80,13 +77,12 @@ static void a_node_is_fit_when_its_score_reaches_the_minimum(void **state)
 	assert_false(f.fit);
 }
 
-static void without_checks_every_node_is_fit(void **state)
+static void without_checks_every_node_is_fit(void **)
 {
 	struct heuristics h = { .count = 0 };
 	struct check_states s = { .count = 0 };
 	struct fitness f;
 
-	(void)state;
 	fitness_compute(&h, &s, &f);
 	assert_true(f.fit && f.known);
 	assert_int_equal(f.score_max, 0);
@@ -101,5 +97,5 @@ int main(void)
 		cmocka_unit_test(without_checks_every_node_is_fit),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -118,7 +118,7 @@ static bool logged(const char *phrase)
 	struct log_record r;
 
 	return queue_take(&m->log_lines[PROC_SAVER].queue, &r, sizeof(r)) != 0 &&
-	       strstr(r.text, phrase) != NULL;
+	       strstr(r.text, phrase) != nullptr;
 }
 
 /* An earlier release and an earlier boot have left files, and so has an administrator. */
@@ -141,13 +141,12 @@ static int start(void **state)
 	return 0;
 }
 
-static void the_time_of_day_stands_before_what_it_is_for(void **state)
+static void the_time_of_day_stands_before_what_it_is_for(void **)
 {
 	char file[BLKDEV_PATH_SIZE];
 	char content[1000];
 	FILE *f;
 
-	(void)state;
 	record(BEGIN);
 	record(TICK);
 	/* The clocks are read one after the other. */
@@ -157,7 +156,7 @@ static void the_time_of_day_stands_before_what_it_is_for(void **state)
 	record(TICK);
 	assert_int_equal(flight_recorder_flush(file, sizeof(file)), RC_OK);
 	assert_string_equal(file, path_of(live_dir, 101));
-	assert_int_equal(call(replay_main, "replay", file, NULL), 0);
+	assert_int_equal(call(replay_main, "replay", file, nullptr), 0);
 	assert_non_null(strstr(out, "all actions match: 3 events"));
 	f = fopen(file, "re");
 	assert_non_null(f);
@@ -167,9 +166,8 @@ static void the_time_of_day_stands_before_what_it_is_for(void **state)
 				     "# day_ms=1766003600001\n" TICK);
 }
 
-static void an_idle_node_keeps_two_files_and_saves_none(void **state)
+static void an_idle_node_keeps_two_files_and_saves_none(void **)
 {
-	(void)state;
 	for (int i = 0; i < 3; i++)
 		fill_file();
 	(void)usleep(100000);
@@ -178,9 +176,8 @@ static void an_idle_node_keeps_two_files_and_saves_none(void **state)
 	assert_true(flight_recorder_retry_ms() == UINT64_MAX);
 }
 
-static void an_event_is_saved_with_what_came_before_and_after(void **state)
+static void an_event_is_saved_with_what_came_before_and_after(void **)
 {
-	(void)state;
 	record_event();
 	WAIT_UNTIL(flushes == 2);
 	assert_true(size_of(saved_dir, 103) >= MIB && is_saved(103) && is_saved(104));
@@ -190,7 +187,7 @@ static void an_event_is_saved_with_what_came_before_and_after(void **state)
 	flight_recorder_take();
 	WAIT_UNTIL(flushes == 4);
 	assert_true(is_saved(104) && flight_recorder_retry_ms() == UINT64_MAX);
-	assert_int_equal(call(replay_main, "replay", path_of(saved_dir, 104), NULL), 0);
+	assert_int_equal(call(replay_main, "replay", path_of(saved_dir, 104), nullptr), 0);
 	assert_non_null(strstr(out, "all actions match: 2 events"));
 }
 
@@ -199,19 +196,17 @@ static void note(void *list, const char *path)
 	(void)snprintf(strchr(list, 0), 100, "%s ", path + strlen(fixture_folder) + 1);
 }
 
-static void the_tools_read_each_file_once(void **state)
+static void the_tools_read_each_file_once(void **)
 {
 	char list[1000] = "";
 
-	(void)state;
 	tracefile_visit(note, list);
 	assert_string_equal(list, "run/trace-000000103.txt run/trace-000000104.txt lib/trace-1.txt "
 				  "lib/trace-000000100.txt ");
 }
 
-static void a_disk_that_hangs_does_not_hold_up_the_service(void **state)
+static void a_disk_that_hangs_does_not_hold_up_the_service(void **)
 {
-	(void)state;
 	disk_hangs = true;
 	record_event();
 	WAIT_UNTIL(flushes == 5);
@@ -221,11 +216,10 @@ static void a_disk_that_hangs_does_not_hold_up_the_service(void **state)
 	assert_true(is_saved(104));
 }
 
-static void a_failure_to_save_is_logged_and_made_good(void **state)
+static void a_failure_to_save_is_logged_and_made_good(void **)
 {
 	char away[BLKDEV_PATH_SIZE];
 
-	(void)state;
 	in_root("away", away);
 	assert_int_equal(rename(saved_dir, away), 0);
 	record_event();
@@ -236,11 +230,10 @@ static void a_failure_to_save_is_logged_and_made_good(void **state)
 	assert_true(is_saved(104));
 }
 
-static void files_stay_until_they_are_saved_but_not_for_ever(void **state)
+static void files_stay_until_they_are_saved_but_not_for_ever(void **)
 {
 	char away[BLKDEV_PATH_SIZE];
 
-	(void)state;
 	in_root("away", away);
 	assert_int_equal(rename(saved_dir, away), 0);
 	record_event();
@@ -257,13 +250,12 @@ static void files_stay_until_they_are_saved_but_not_for_ever(void **state)
 	assert_int_equal(count_of(live_dir), 2);
 }
 
-static void a_long_flapping_keeps_its_beginning_and_its_end(void **state)
+static void a_long_flapping_keeps_its_beginning_and_its_end(void **)
 {
 	const struct timeval long_ago[2] = { { 1000, 0 }, { 1000, 0 } };
 	char path[BLKDEV_PATH_SIZE];
 	off_t total = 0;
 
-	(void)state;
 	in_root("lib/trace-1.txt", path);
 	assert_int_equal(utimes(path, long_ago), 0);
 	for (uint32_t number = 113; number <= 190; number++) {
@@ -283,18 +275,16 @@ static void a_long_flapping_keeps_its_beginning_and_its_end(void **state)
 	assert_int_equal(access(path, F_OK), 0);
 }
 
-static void a_clean_stop_saves_the_rest(void **state)
+static void a_clean_stop_saves_the_rest(void **)
 {
-	(void)state;
 	record(TICK);
 	atomic_store(&m->ending, 1);
 	flight_recorder_close();
 	assert_true(is_saved(190));
 }
 
-static void a_start_saves_what_a_crash_has_left(void **state)
+static void a_start_saves_what_a_crash_has_left(void **)
 {
-	(void)state;
 	text("run/trace-000000191.txt", BEGIN);
 	atomic_store(&m->ending, 0);
 	flight_recorder_open(m);

@@ -37,14 +37,14 @@ static const char failed_over[] =
 		"promote", "0") "</lrm_resource>"
 				"</lrm_resources></lrm></node_state></status></cib>";
 
-static void only_a_primary_that_is_fenced_and_replaced_loses_its_score(void **state)
+static void only_a_primary_that_is_fenced_and_replaced_loses_its_score(void **)
 {
 	static const struct {
 		const char *what;
 		bool found;
 		const char *edit[5];
 	} rows[] = {
-		{ "after a failover", true, { NULL } },
+		{ "after a failover", true, { nullptr } },
 		{ "since Pacemaker 2.1.7", true, { ALPHA("in_ccm='0' expected='down'") } },
 		{ "a probe has found the primary", true, { SUCCESSOR(DONE("monitor", "8")) } },
 		{ "a template", true, { AGENT("<primitive id='pg' template='paf'/>") } },
@@ -67,15 +67,14 @@ static void only_a_primary_that_is_fenced_and_replaced_loses_its_score(void **st
 			  OP("operation='promote' call-id='-1' op-status='-1' rc-code='193'")) } },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		xmlNode *cib = cibxml_parse(failed_over);
 		struct former_primary p;
 
-		for (const char *const *e = rows[i].edit; e[0] != NULL; e += 2)
+		for (const char *const *e = rows[i].edit; e[0] != nullptr; e += 2)
 			edit(cib->doc, e[0], e[1]);
 		p = former_primary_find(cib);
-		if ((p.node != NULL) != rows[i].found)
+		if ((p.node != nullptr) != rows[i].found)
 			fail_msg("%s", rows[i].what);
 		if (rows[i].found) {
 			assert_string_equal(p.node, "alpha");
@@ -85,14 +84,13 @@ static void only_a_primary_that_is_fenced_and_replaced_loses_its_score(void **st
 	}
 }
 
-static void nothing_is_written_without_quorum(void **state)
+static void nothing_is_written_without_quorum(void **)
 {
 	xmlNode *cib = cibxml_parse(failed_over);
 
-	(void)state;
 	cibxml_set(cib, "have-quorum", "0");
 	assert_null(former_primary_find(cib).node);
-	assert_null(former_primary_find(NULL).node);
+	assert_null(former_primary_find(nullptr).node);
 	cibxml_free(cib);
 }
 
@@ -103,5 +101,5 @@ int main(void)
 		cmocka_unit_test(nothing_is_written_without_quorum),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -74,17 +74,16 @@ static void make_router(void)
 		make_router();                                                                     \
 	} while (0)
 
-static int remove_router(void **state)
+static int remove_router(void **)
 {
-	(void)state;
 	if (router > 0 && kill(router, SIGKILL) == 0)
-		(void)waitpid(router, NULL, 0);
+		(void)waitpid(router, nullptr, 0);
 	router = 0;
-	before_check = NULL;
+	before_check = nullptr;
 	return 0;
 }
 
-static void a_node_without_a_default_router_fails(void **state)
+static void a_node_without_a_default_router_fails(void **)
 {
 	static const char *const no_default_routers[] = {
 		"true",
@@ -95,7 +94,6 @@ static void a_node_without_a_default_router_fails(void **state)
 		"ip route add default dev eth0",
 	};
 
-	(void)state;
 	NEED_NETWORK();
 	for (size_t i = 0; i < ARRAY_SIZE(no_default_routers); i++) {
 		shell(no_default_routers[i]);
@@ -103,9 +101,8 @@ static void a_node_without_a_default_router_fails(void **state)
 	}
 }
 
-static void the_routes_are_read_at_each_run(void **state)
+static void the_routes_are_read_at_each_run(void **)
 {
-	(void)state;
 	NEED_NETWORK();
 	shell("ip route add default via 192.0.2.1");
 	expect("gateway auto", 0, "1 of 1 answer: 192.0.2.1\n");
@@ -117,9 +114,8 @@ static void the_routes_are_read_at_each_run(void **state)
 	expect("gateway --need=2 auto 192.0.2.1 192.0.2.2", 0, "2 of 3 answer");
 }
 
-static void a_default_route_is_found_among_thousands(void **state)
+static void a_default_route_is_found_among_thousands(void **)
 {
-	(void)state;
 	NEED_NETWORK();
 	shell("for a in $(seq 20); do for b in $(seq 200); do "
 	      "echo route add 10.$a.$b.0/24 via 192.0.2.2; done; done | ip -batch -");
@@ -127,9 +123,8 @@ static void a_default_route_is_found_among_thousands(void **state)
 	expect("gateway auto", 0, "1 of 1 answer: 192.0.2.1\n");
 }
 
-static void every_hop_of_a_multipath_route_is_pinged(void **state)
+static void every_hop_of_a_multipath_route_is_pinged(void **)
 {
-	(void)state;
 	NEED_NETWORK();
 	shell("ip route add default nexthop via 192.0.2.9 nexthop via 192.0.2.1 "
 	      "nexthop via 192.0.2.2");
@@ -137,9 +132,8 @@ static void every_hop_of_a_multipath_route_is_pinged(void **state)
 	expect("gateway --need=3 auto", 1, "2 of 3 answer, minimum 3");
 }
 
-static void routers_of_ipv6_are_pinged(void **state)
+static void routers_of_ipv6_are_pinged(void **)
 {
-	(void)state;
 	NEED_NETWORK();
 	if (system("ip addr add 2001:db8::100/64 dev eth0 nodad 2>/dev/null") != 0)
 		skip_because("needs IPv6");
@@ -158,11 +152,10 @@ static void routers_of_ipv6_are_pinged(void **state)
 	expect("gateway auto", 0, "1 of 1 answer: fe80::1%eth0\n");
 }
 
-static void a_pulled_cable_and_a_silent_router_fail(void **state)
+static void a_pulled_cable_and_a_silent_router_fail(void **)
 {
 	uint64_t start_ms;
 
-	(void)state;
 	NEED_NETWORK();
 	shell("ip route add default via 192.0.2.1");
 	on_router("ip addr flush dev eth0");
@@ -179,9 +172,8 @@ static void a_pulled_cable_and_a_silent_router_fail(void **state)
 	expect("gateway 192.0.2.1", 1, "192.0.2.1 (Network is unreachable)");
 }
 
-static void two_lost_requests_do_not_matter(void **state)
+static void two_lost_requests_do_not_matter(void **)
 {
-	(void)state;
 	NEED_NETWORK();
 	if (system("nft add table ip probe 2>/dev/null") != 0)
 		skip_because("needs nftables");
@@ -193,9 +185,8 @@ static void two_lost_requests_do_not_matter(void **state)
 }
 
 /* On loopback, a raw socket also receives its own request. */
-static void a_request_is_no_answer(void **state)
+static void a_request_is_no_answer(void **)
 {
-	(void)state;
 	NEED_NETWORK();
 	expect("gateway 127.0.0.1", 0, "1 of 1 answer");
 	if (system("nft add table ip t 2>/dev/null") != 0)
@@ -205,9 +196,8 @@ static void a_request_is_no_answer(void **state)
 	expect("gateway 127.0.0.1", 1, "0 of 1 answer");
 }
 
-static void one_host_of_several_is_enough(void **state)
+static void one_host_of_several_is_enough(void **)
 {
-	(void)state;
 	NEED_NETWORK();
 	expect("gateway 192.0.2.1 192.0.2.9", 0, "1 of 2 answer");
 	expect("gateway 192.0.2.1 fe80::1%none", 0, "1 of 2 answer");
@@ -220,9 +210,8 @@ static void become_nobody(void)
 		_exit(99);
 }
 
-static void another_user_needs_the_permission_to_ping(void **state)
+static void another_user_needs_the_permission_to_ping(void **)
 {
-	(void)state;
 	NEED_NETWORK();
 	before_check = become_nobody;
 	expect("gateway 192.0.2.1", 1, "192.0.2.1 (a ping needs root)");
@@ -231,9 +220,8 @@ static void another_user_needs_the_permission_to_ping(void **state)
 	expect("gateway 192.0.2.1", 0, "1 of 1 answer");
 }
 
-static void a_link_answers_while_its_network_has_a_carrier(void **state)
+static void a_link_answers_while_its_network_has_a_carrier(void **)
 {
-	(void)state;
 	NEED_NETWORK();
 	shell("ip addr add 198.51.100.1/25 dev probe && ip link set probe up");
 	expect("gateway link:192.0.2.9", 0, "1 of 1 answer");
@@ -266,5 +254,5 @@ int main(void)
 		cmocka_unit_test_teardown(another_user_needs_the_permission_to_ping, remove_router),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

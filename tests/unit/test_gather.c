@@ -22,10 +22,9 @@ static uint32_t heard; /* a bit for each member */
 static enum gather_end last_end;
 
 /* Node 1 of a working ring. */
-static int start(void **state)
+static int start(void **)
 {
-	(void)state;
-	gather = (struct gather){ 0 };
+	gather = (struct gather){};
 	config = (struct config){ .own_node_id = 1,
 				  .nodes.count = 3,
 				  .policy = { .token_ms = TOKEN_MS,
@@ -102,9 +101,8 @@ static void assert_safe_wait(uint64_t waited_ms)
 	assert_int_equal(last_end, GATHER_OVERDUE);
 }
 
-static void a_working_ring_is_left_alone(void **state)
+static void a_working_ring_is_left_alone(void **)
 {
-	(void)state;
 	fall_silent(2, facts.now_ms);
 	fall_silent(3, facts.now_ms);
 	facts.publication.next = (struct members){ 1, { 1 } };
@@ -118,58 +116,51 @@ static void become_a_pair(void)
 	config.nodes.count = facts.voter.members.count = 2;
 }
 
-static void the_cut_link_of_a_pair_is_waited_for(void **state)
+static void the_cut_link_of_a_pair_is_waited_for(void **)
 {
-	(void)state;
 	become_a_pair();
 	miss_token();
 	assert_int_equal(ends_after(LONG_MS), -1);
 }
 
-static void a_cut_among_three_nodes_takes_the_safe_wait(void **state)
+static void a_cut_among_three_nodes_takes_the_safe_wait(void **)
 {
-	(void)state;
 	miss_token();
 	assert_safe_wait(0);
 }
 
-static void a_link_may_have_worked_while_this_node_did_not_look(void **state)
+static void a_link_may_have_worked_while_this_node_did_not_look(void **)
 {
-	(void)state;
 	miss_token();
 	assert_int_equal(ends_after(1000), -1);
 	facts.now_ms += DEFAULT_MS;
 	assert_in_range(ends_after(LONG_MS), DEFAULT_MS, DEFAULT_MS + LOOK_MS);
 }
 
-static void a_short_pause_of_this_node_does_not_lengthen_the_wait(void **state)
+static void a_short_pause_of_this_node_does_not_lengthen_the_wait(void **)
 {
-	(void)state;
 	miss_token();
 	assert_int_equal(ends_after(1000), -1);
 	facts.now_ms += TOKEN_MS;
 	assert_safe_wait(1100 + TOKEN_MS);
 }
 
-static void a_long_pause_of_this_node_does_not_hide_a_death(void **state)
+static void a_long_pause_of_this_node_does_not_hide_a_death(void **)
 {
-	(void)state;
 	lose_nodes(1);
 	facts.now_ms += DEFAULT_MS;
 	assert_int_equal(ends_after(LONG_MS), 0);
 }
 
-static void a_lone_survivor_ends_the_wait_with_the_decision(void **state)
+static void a_lone_survivor_ends_the_wait_with_the_decision(void **)
 {
-	(void)state;
 	lose_nodes(1);
 	assert_int_equal(ends_after(LONG_MS), 0);
 	assert_int_equal(last_end, GATHER_OTHERS_STOPPED);
 }
 
-static void a_write_is_repeated_only_if_totem_has_reacted_and_still_waits(void **state)
+static void a_write_is_repeated_only_if_totem_has_reacted_and_still_waits(void **)
 {
-	(void)state;
 	lose_nodes(1);
 	assert_int_equal(ends_after(LONG_MS), 0);
 	assert_int_equal(ends_after(LONG_MS), -1);
@@ -197,50 +188,44 @@ static void assert_early_end(void)
 	assert_int_equal(last_end, GATHER_OTHERS_STOPPED);
 }
 
-static void one_able_survivor_is_enough_for_an_early_end(void **state)
+static void one_able_survivor_is_enough_for_an_early_end(void **)
 {
-	(void)state;
 	facts.sight.member[0].unable = true;
 	lose_nodes(2);
 	assert_early_end();
 }
 
-static void a_cluster_without_an_able_node_ends_the_wait_early(void **state)
+static void a_cluster_without_an_able_node_ends_the_wait_early(void **)
 {
-	(void)state;
 	for (uint32_t i = 0; i < 3; i++)
 		facts.sight.member[i].unable = true;
 	lose_nodes(1);
 	assert_early_end();
 }
 
-static void a_write_that_failed_is_tried_again(void **state)
+static void a_write_that_failed_is_tried_again(void **)
 {
-	(void)state;
 	lose_nodes(1);
 	assert_int_equal(ends_after(LONG_MS), 0);
 	gather_not_ended(&gather);
 	assert_int_equal(ends_after(LONG_MS), 0);
 }
 
-static void several_survivors_first_read_the_decision(void **state)
+static void several_survivors_first_read_the_decision(void **)
 {
-	(void)state;
 	lose_nodes(2);
 	assert_in_range(ends_after(LONG_MS), INTERVAL_MS + 1, 2 * INTERVAL_MS);
 }
 
-static void the_second_survivor_only_stands_in_for_the_first(void **state)
+static void the_second_survivor_only_stands_in_for_the_first(void **)
 {
-	(void)state;
 	config.own_node_id = 2;
 	lose_nodes(2);
 	assert_safe_wait(1000);
 }
 
-static void a_survivor_that_is_not_heard_is_not_dropped_early(void **state)
+static void a_survivor_that_is_not_heard_is_not_dropped_early(void **)
 {
-	(void)state;
 	lose_nodes(2);
 	assert_int_equal(gather_step(&gather, &config, &facts), GATHER_WAIT);
 	facts.publication.next.count = 0;
@@ -250,9 +235,8 @@ static void a_survivor_that_is_not_heard_is_not_dropped_early(void **state)
 	assert_in_range(ends_after(LONG_MS), DEFAULT_MS - 500, DEFAULT_MS);
 }
 
-static void a_cut_soon_after_a_death_shares_its_wait(void **state)
+static void a_cut_soon_after_a_death_shares_its_wait(void **)
 {
-	(void)state;
 	heard = 3;
 	miss_token();
 	fall_silent(3, facts.now_ms - TOKEN_MS);
@@ -261,9 +245,8 @@ static void a_cut_soon_after_a_death_shares_its_wait(void **state)
 	assert_safe_wait(700);
 }
 
-static void without_knet_several_survivors_take_the_safe_wait(void **state)
+static void without_knet_several_survivors_take_the_safe_wait(void **)
 {
-	(void)state;
 	facts.has_links = false;
 	miss_token();
 	fall_silent(3, facts.now_ms - TOKEN_MS);
@@ -299,26 +282,23 @@ static void a_death_is_recognised_unless_the_first_look_is_very_late(void **stat
 	assert_safe_wait(0);
 }
 
-static void without_a_second_path_silence_is_no_death(void **state)
+static void without_a_second_path_silence_is_no_death(void **)
 {
-	(void)state;
 	facts.one_path = true;
 	lose_nodes(1);
 	assert_safe_wait(1000);
 }
 
-static void a_corosync_that_has_ended_needs_no_second_path(void **state)
+static void a_corosync_that_has_ended_needs_no_second_path(void **)
 {
-	(void)state;
 	facts.one_path = true;
 	lose_nodes(1);
 	facts.sight.member[1].seen = facts.sight.member[2].seen = SIGHTED_NO_COROSYNC;
 	assert_int_equal(ends_after(LONG_MS), 0);
 }
 
-static void live_nodes_have_time_to_answer_each_gather(void **state)
+static void live_nodes_have_time_to_answer_each_gather(void **)
 {
-	(void)state;
 	lose_nodes(1);
 	for (int i = 0; i < 5; i++) {
 		facts.counts.gathers++;
@@ -348,11 +328,10 @@ static void a_gather_that_is_over_is_not_ended(void **state)
 	}
 }
 
-static void a_restarted_service_notices_the_wait_by_the_joins(void **state)
+static void a_restarted_service_notices_the_wait_by_the_joins(void **)
 {
-	(void)state;
 	lose_nodes(1);
-	gather = (struct gather){ 0 };
+	gather = (struct gather){};
 	assert_in_range(ends_after(LONG_MS), ANSWER_MS, SAFE_WAIT_MS + 500);
 }
 
@@ -375,18 +354,16 @@ static void only_a_present_decision_counts(void **state)
 	}
 }
 
-static void a_node_without_link_and_arbiter_takes_the_safe_wait(void **state)
+static void a_node_without_link_and_arbiter_takes_the_safe_wait(void **)
 {
-	(void)state;
 	has_arbiter = false;
 	facts.sight.read_ms = facts.now_ms;
 	miss_token();
 	assert_safe_wait(0);
 }
 
-static void an_arbiter_that_fails_late_in_a_cut_has_the_takeover_time(void **state)
+static void an_arbiter_that_fails_late_in_a_cut_has_the_takeover_time(void **)
 {
-	(void)state;
 	become_a_pair();
 	miss_token();
 	assert_int_equal(ends_after(10000), -1);
@@ -408,9 +385,8 @@ static void nodes_that_are_left_behind_follow_in_turns(void **state)
 	}
 }
 
-static void a_node_that_dies_while_it_joins_costs_the_safe_wait(void **state)
+static void a_node_that_dies_while_it_joins_costs_the_safe_wait(void **)
 {
-	(void)state;
 	heard = 7;
 	miss_token();
 	assert_in_range(ends_after(LONG_MS), SAFE_WAIT_MS, DEFAULT_MS);
@@ -456,5 +432,5 @@ int main(void)
 		cmocka_unit_test_setup(a_node_that_dies_while_it_joins_costs_the_safe_wait, start),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

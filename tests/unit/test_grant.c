@@ -10,7 +10,7 @@
 #include "base/util.h"
 #include "model/grant.h"
 
-static void ballots_and_numbers_are_ordered_by_counter_node_and_change(void **state)
+static void ballots_and_numbers_are_ordered_by_counter_node_and_change(void **)
 {
 	/* Ascending; unused bytes never count. */
 	static const struct proposal_id ascending[] = {
@@ -29,7 +29,6 @@ static void ballots_and_numbers_are_ordered_by_counter_node_and_change(void **st
 	};
 	const int count = (int)(ARRAY_SIZE(ascending));
 
-	(void)state;
 	for (int i = 0; i < count; i++) {
 		for (int j = 0; j < count; j++) {
 			int order = number_compare(&ascending[i], &ascending[j]);
@@ -80,11 +79,10 @@ static bool names(const struct naming *n)
 	return grant_names(&n->grant, n->slot_index, &n->view, n->host_life);
 }
 
-static void a_grant_names_nobody_outside_its_set(void **state)
+static void a_grant_names_nobody_outside_its_set(void **)
 {
 	struct naming n;
 
-	(void)state;
 	named(&n);
 	n.grant.set = slot_bit(0);
 	assert_false(names(&n));
@@ -97,11 +95,10 @@ static void a_grant_names_nobody_outside_its_set(void **state)
 	assert_false(names(&n));
 }
 
-static void a_grant_names_nobody_of_another_host_life(void **state)
+static void a_grant_names_nobody_of_another_host_life(void **)
 {
 	struct naming n;
 
-	(void)state;
 	named(&n);
 	n.host_life ^= 1;
 	assert_false(names(&n));
@@ -115,11 +112,10 @@ static void a_grant_names_nobody_of_another_host_life(void **state)
 	assert_false(names(&n));
 }
 
-static void a_grant_names_nobody_in_another_ring_or_member_list(void **state)
+static void a_grant_names_nobody_in_another_ring_or_member_list(void **)
 {
 	struct naming n;
 
-	(void)state;
 	named(&n);
 	n.view.ring.seq++;
 	assert_false(names(&n));
@@ -139,11 +135,10 @@ static void a_grant_names_nobody_in_another_ring_or_member_list(void **state)
 	assert_false(names(&n));
 }
 
-static void a_grant_names_a_node_whose_ring_members_and_life_it_holds(void **state)
+static void a_grant_names_a_node_whose_ring_members_and_life_it_holds(void **)
 {
 	struct naming n;
 
-	(void)state;
 	named(&n);
 	assert_true(names(&n));
 	n.view.incarnation = 99;
@@ -160,5 +155,5 @@ int main(void)
 		cmocka_unit_test(ballots_and_numbers_are_ordered_by_counter_node_and_change),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

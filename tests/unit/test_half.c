@@ -47,31 +47,28 @@ static struct lab *lab_with_silent_member(uint32_t members, uint32_t serving_ind
 	return l;
 }
 
-static void a_half_that_serves_evicts_a_member_only_by_hand(void **state)
+static void a_half_that_serves_evicts_a_member_only_by_hand(void **)
 {
 	struct lab *l = lab_with_silent_member(2, 0);
 
-	(void)state;
 	assert_int_equal(l->node[0].orders, 0);
 	assert_int_equal(held(&l->node[0], l->now_ms, 2), EVICT_GATE_NEEDED);
 	assert_int_equal(ask(l, 0, 2, EVICT_ASK_EVICT), EVICT_GATE_OPEN);
 	free(l);
 }
 
-static void a_half_spares_even_the_member_that_has_all_services(void **state)
+static void a_half_spares_even_the_member_that_has_all_services(void **)
 {
 	struct lab *l = lab_with_silent_member(2, 1);
 
-	(void)state;
 	assert_int_equal(held(&l->node[0], l->now_ms, 2), EVICT_GATE_NEEDED);
 	free(l);
 }
 
-static void three_of_four_evict_a_member(void **state)
+static void three_of_four_evict_a_member(void **)
 {
 	struct lab *l = lab_with_silent_member(3, 0);
 
-	(void)state;
 	assert_int_equal(l->node[0].orders, 1);
 	free(l);
 }
@@ -83,22 +80,20 @@ static void split_into_halves(struct lab *l)
 	lab_run(l, 5000);
 }
 
-static void the_last_half_wins_although_a_member_lacks_the_disk(void **state)
+static void the_last_half_wins_although_a_member_lacks_the_disk(void **)
 {
 	struct lab *l = lab_of_four();
 
-	(void)state;
 	lose_disk(l, 1);
 	keep_first(l, 2);
 	assert_int_equal(l->node[0].last_poll, ANSWER_YES);
 	free(l);
 }
 
-static void one_half_wins_if_each_has_a_member_without_the_disk(void **state)
+static void one_half_wins_if_each_has_a_member_without_the_disk(void **)
 {
 	struct lab *l = lab_of_four();
 
-	(void)state;
 	lose_disk(l, 1);
 	lose_disk(l, 3);
 	split_into_halves(l);
@@ -107,11 +102,10 @@ static void one_half_wins_if_each_has_a_member_without_the_disk(void **state)
 	free(l);
 }
 
-static void a_complete_half_wins_against_one_that_is_not(void **state)
+static void a_complete_half_wins_against_one_that_is_not(void **)
 {
 	struct lab *l = lab_of_four();
 
-	(void)state;
 	serve(l, 0);
 	lose_disk(l, 1);
 	split_into_halves(l);
@@ -128,11 +122,10 @@ static enum vote_reason reported_reason(const struct lab *l, uint32_t i)
 	return s.reason;
 }
 
-static void a_node_without_the_vote_does_not_blame_a_disk_that_is_back(void **state)
+static void a_node_without_the_vote_does_not_blame_a_disk_that_is_back(void **)
 {
 	struct lab *l = lab_of_four();
 
-	(void)state;
 	lose_disk(l, 0);
 	lab_run(l, 3000);
 	keep_first(l, 1);
@@ -155,5 +148,5 @@ int main(void)
 		cmocka_unit_test(a_node_without_the_vote_does_not_blame_a_disk_that_is_back),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

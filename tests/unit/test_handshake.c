@@ -39,9 +39,8 @@ static bool wait_for_turn(void)
 }
 
 /* Called between the steps of connecting.  returns: whether to end. */
-static bool give_turn(void *context)
+static bool give_turn(void *)
 {
-	(void)context;
 	return write(turns[1], "", 1) != 1;
 }
 
@@ -51,7 +50,7 @@ static void serve_silence(int listener)
 
 	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
 	for (;;) {
-		int fd = accept(listener, NULL, NULL);
+		int fd = accept(listener, nullptr, nullptr);
 
 		if (fd < 0 || !wait_for_turn() || write(fd, first_words, sizeof(first_words)) < 0 ||
 		    recv(fd, asked, sizeof(asked), MSG_WAITALL) != sizeof(asked) ||
@@ -60,12 +59,11 @@ static void serve_silence(int listener)
 	}
 }
 
-static int begin(void **state)
+static int begin(void **)
 {
 	struct sockaddr_in a = { .sin_family = AF_INET };
 	int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
 
-	(void)state;
 	port = witness_free_port();
 	witness_start_at(port, "on");
 	a.sin_port = htons((uint16_t)port);
@@ -81,12 +79,11 @@ static int begin(void **state)
 	return 0;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	if (silent > 0) {
 		(void)kill(silent, SIGKILL);
-		(void)waitpid(silent, NULL, 0);
+		(void)waitpid(silent, nullptr, 0);
 		(void)close(turns[0]);
 		(void)close(turns[1]);
 	}
@@ -95,15 +92,13 @@ static int end(void **state)
 	return 0;
 }
 
-static int make_folder(void **state)
+static int make_folder(void **)
 {
-	(void)state;
 	return fixture_folder_make() ? 0 : -1;
 }
 
-static int remove_folder(void **state)
+static int remove_folder(void **)
 {
-	(void)state;
 	(void)fixture_folder_remove();
 	return 0;
 }
@@ -139,28 +134,26 @@ static enum rc try_to_connect(struct witness *w, const struct net_hosts *hosts, 
 	return witness_connect(w, &asked);
 }
 
-static void silence_costs_no_time_of_the_cpu_and_ends(void **state)
+static void silence_costs_no_time_of_the_cpu_and_ends(void **)
 {
 	static const struct net_hosts hosts = { .count = 1, .address = { "127.0.0.2" } };
 	uint64_t start_ms = clock_now_ms();
 	uint64_t before_ms = used_ms();
-	struct witness w = { 0 };
+	struct witness w = {};
 
-	(void)state;
 	assert_int_equal(try_to_connect(&w, &hosts, 1000), RC_NOTFOUND);
 	assert_null(w.nbd);
 	assert_in_range(clock_now_ms() - start_ms, 1000, 5000);
 	assert_in_range(used_ms() - before_ms, 0, 300);
 }
 
-static void another_address_is_taken_meanwhile(void **state)
+static void another_address_is_taken_meanwhile(void **)
 {
 	static const struct net_hosts hosts = { .count = 2,
 						.address = { "127.0.0.2", "127.0.0.1" } };
 	uint64_t start_ms = clock_now_ms();
-	struct witness w = { 0 };
+	struct witness w = {};
 
-	(void)state;
 	assert_int_equal(try_to_connect(&w, &hosts, 20000), RC_OK);
 	assert_in_range(clock_now_ms() - start_ms, 0, 10000);
 	witness_close(&w);

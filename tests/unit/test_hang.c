@@ -32,18 +32,16 @@ uint64_t __wrap_clock_now_ms(void)
 	return now_ms;
 }
 
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	m = shm_create();
 	children = (struct children){ .m = m };
 	log_init(m, PROC_SUPERVISOR);
 	return 0;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	children_kill(&children, PROC_COUNT);
 	for (; !children_all_ended(&children); clock_sleep_ms(1))
 		children_reap(&children, true);
@@ -52,7 +50,7 @@ static int end(void **state)
 
 static void start(uint32_t id)
 {
-	(void)end(NULL);
+	(void)end(nullptr);
 	pid = fork();
 	assert_true(pid >= 0);
 	while (pid == 0)
@@ -106,9 +104,8 @@ static void expect_spared(void)
 		assert_false(look());
 }
 
-static void each_child_may_wait_but_not_stay_stopped(void **state)
+static void each_child_may_wait_but_not_stay_stopped(void **)
 {
-	(void)state;
 	for (uint32_t i = 0; i < PROC_COUNT; i++) {
 		start(i);
 		expect_spared();
@@ -117,18 +114,16 @@ static void each_child_may_wait_but_not_stay_stopped(void **state)
 	}
 }
 
-static void a_fragile_quorum_leaves_only_an_interval(void **state)
+static void a_fragile_quorum_leaves_only_an_interval(void **)
 {
-	(void)state;
 	atomic_store(&m->quorum_is_fragile, true);
 	start(PROC_VOTER);
 	stop();
 	assert_int_equal(expect_killed("process=qarbd-voter"), policy.interval_ms);
 }
 
-static void a_pause_of_the_whole_daemon_is_no_hang(void **state)
+static void a_pause_of_the_whole_daemon_is_no_hang(void **)
 {
-	(void)state;
 	start(PROC_VOTER);
 	for (int i = 0; i < 3; i++) {
 		stop();
@@ -140,11 +135,10 @@ static void a_pause_of_the_whole_daemon_is_no_hang(void **state)
 	}
 }
 
-static void a_voter_that_registers_is_only_continued(void **state)
+static void a_voter_that_registers_is_only_continued(void **)
 {
-	siginfo_t info = { 0 };
+	siginfo_t info = {};
 
-	(void)state;
 	atomic_store(&m->registering, 1);
 	start(PROC_VOTER);
 	stop();
@@ -155,21 +149,20 @@ static void a_voter_that_registers_is_only_continued(void **state)
 
 static void traces(void)
 {
-	if (ptrace(PTRACE_SEIZE, pid, NULL, NULL) != 0 ||
-	    ptrace(PTRACE_INTERRUPT, pid, NULL, NULL) != 0)
+	if (ptrace(PTRACE_SEIZE, pid, nullptr, nullptr) != 0 ||
+	    ptrace(PTRACE_INTERRUPT, pid, nullptr, nullptr) != 0)
 		_exit(1);
-	(void)waitpid(pid, NULL, 0);
+	(void)waitpid(pid, nullptr, 0);
 	(void)raise(SIGSTOP);
 	_exit(0);
 }
 
-static void a_child_that_a_debugger_holds_is_spared(void **state)
+static void a_child_that_a_debugger_holds_is_spared(void **)
 {
 	bool logged = false;
 	pid_t tracer;
 	int status;
 
-	(void)state;
 	start(PROC_DECIDER);
 	tracer = fork();
 	assert_true(tracer >= 0);
@@ -196,5 +189,5 @@ int main(void)
 		TEST(a_child_that_a_debugger_holds_is_spared),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

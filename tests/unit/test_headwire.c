@@ -35,23 +35,21 @@ static void seal(uint8_t *block)
 	bytes_store_u32(block + HEAD_AT_SUM, crc32c_sum(block, HEAD_AT_SUM));
 }
 
-static void rejects_blocks_that_are_no_header(void **state)
+static void rejects_blocks_that_are_no_header(void **)
 {
-	uint8_t block[HEADWIRE_SIZE] = { 0 };
+	uint8_t block[HEADWIRE_SIZE] = {};
 	struct disk_header h;
 
-	(void)state;
 	assert_int_equal(headwire_decode(block, 0, &h), RC_BADMAGIC);
 	memcpy(block, "QARBSLOT", 8);
 	assert_int_equal(headwire_decode(block, 0, &h), RC_BADMAGIC);
 }
 
-static void rejects_every_single_flipped_bit(void **state)
+static void rejects_every_single_flipped_bit(void **)
 {
 	uint8_t block[HEADWIRE_SIZE];
 	struct disk_header h;
 
-	(void)state;
 	fixture_header(&h);
 	headwire_encode(&h, 0, block);
 	for (size_t bit = 0; bit < (size_t)8 * HEADWIRE_SIZE; bit++) {
@@ -62,18 +60,17 @@ static void rejects_every_single_flipped_bit(void **state)
 	assert_int_equal(headwire_decode(block, 0, &h), RC_OK);
 }
 
-static void rejects_the_other_copy(void **state)
+static void rejects_the_other_copy(void **)
 {
 	uint8_t block[HEADWIRE_SIZE];
 	struct disk_header h;
 
-	(void)state;
 	two_nodes(&h);
 	headwire_encode(&h, 1, block);
 	assert_int_equal(headwire_decode(block, 0, &h), RC_MISDIRECTED);
 }
 
-static void rejects_values_out_of_range_although_the_sum_is_right(void **state)
+static void rejects_values_out_of_range_although_the_sum_is_right(void **)
 {
 	static const struct {
 		size_t at;
@@ -108,7 +105,6 @@ static void rejects_values_out_of_range_although_the_sum_is_right(void **state)
 	uint8_t block[HEADWIRE_SIZE];
 	struct disk_header h;
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 		enum rc rc;
 
@@ -122,12 +118,11 @@ static void rejects_values_out_of_range_although_the_sum_is_right(void **state)
 	}
 }
 
-static void rejects_a_map_that_names_a_node_twice(void **state)
+static void rejects_a_map_that_names_a_node_twice(void **)
 {
 	uint8_t block[HEADWIRE_SIZE];
 	struct disk_header h;
 
-	(void)state;
 	two_nodes(&h);
 	headwire_encode(&h, 0, block);
 	bytes_store_u32(block + HEAD_AT_MAP + 8, 2);
@@ -135,12 +130,11 @@ static void rejects_a_map_that_names_a_node_twice(void **state)
 	assert_int_equal(headwire_decode(block, 0, &h), RC_BADVALUE);
 }
 
-static void a_later_format_that_names_this_one_as_readable_is_read(void **state)
+static void a_later_format_that_names_this_one_as_readable_is_read(void **)
 {
 	uint8_t block[HEADWIRE_SIZE];
 	struct disk_header h;
 
-	(void)state;
 	two_nodes(&h);
 	headwire_encode(&h, 0, block);
 	bytes_store_u32(block + HEAD_AT_VERSION, 7);
@@ -155,11 +149,10 @@ static void a_later_format_that_names_this_one_as_readable_is_read(void **state)
 	assert_int_equal(headwire_decode(block, 0, &h), RC_BADVERSION);
 }
 
-static void labels_are_short_words(void **state)
+static void labels_are_short_words(void **)
 {
 	char longest[NAME_SIZE + 1];
 
-	(void)state;
 	assert_false(headwire_label_allowed(""));
 	assert_false(headwire_label_allowed("-a"));
 	assert_false(headwire_label_allowed("a b"));
@@ -173,9 +166,8 @@ static void labels_are_short_words(void **state)
 	assert_true(headwire_label_allowed("SAN-1_b.c"));
 }
 
-static void the_last_slot_ends_where_the_disk_ends(void **state)
+static void the_last_slot_ends_where_the_disk_ends(void **)
 {
-	(void)state;
 	assert_int_equal(headwire_slot_offset(0, 0), 8192);
 	assert_int_equal(headwire_slot_offset(0, 1), 12288);
 	assert_int_equal(headwire_slot_offset(1, 0), 16384);
@@ -183,7 +175,7 @@ static void the_last_slot_ends_where_the_disk_ends(void **state)
 	assert_int_equal(HEADWIRE_DISK_SIZE, 532480);
 }
 
-static void golden_images_are_what_is_written_and_read(void **state)
+static void golden_images_are_what_is_written_and_read(void **)
 {
 	static const char *const name[] = { "header-worst.img", "header-two.img",
 					    "header-renewed.img", "header-after-renewal.img" };
@@ -192,7 +184,6 @@ static void golden_images_are_what_is_written_and_read(void **state)
 	struct disk_header h;
 	struct disk_header back;
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(name); i++) {
 		assert_true(fixture_golden(name[i], golden, sizeof(golden)));
 		if (i == 0)
@@ -210,12 +201,11 @@ static void golden_images_are_what_is_written_and_read(void **state)
 	}
 }
 
-static void nothing_is_chosen_when_no_copy_verifies(void **state)
+static void nothing_is_chosen_when_no_copy_verifies(void **)
 {
 	uint8_t copies[2 * HEADWIRE_SIZE];
 	struct disk_header h;
 
-	(void)state;
 	two_nodes(&h);
 	headwire_encode(&h, 0, copies);
 	headwire_encode(&h, 1, copies + HEADWIRE_SIZE);
@@ -224,13 +214,12 @@ static void nothing_is_chosen_when_no_copy_verifies(void **state)
 	assert_int_equal(headwire_choose(copies, &h), RC_BADSUM);
 }
 
-static void either_copy_alone_is_enough(void **state)
+static void either_copy_alone_is_enough(void **)
 {
 	uint8_t copies[2 * HEADWIRE_SIZE];
 	struct disk_header h;
 	struct disk_header back;
 
-	(void)state;
 	two_nodes(&h);
 	for (uint32_t lost = 0; lost < 2; lost++) {
 		headwire_encode(&h, 0, copies);
@@ -241,12 +230,11 @@ static void either_copy_alone_is_enough(void **state)
 	}
 }
 
-static void copies_of_two_disks_are_refused(void **state)
+static void copies_of_two_disks_are_refused(void **)
 {
 	uint8_t copies[2 * HEADWIRE_SIZE];
 	struct disk_header h;
 
-	(void)state;
 	two_nodes(&h);
 	headwire_encode(&h, 0, copies);
 	h.facts.uuid[0] ^= 1;
@@ -271,5 +259,5 @@ int main(void)
 		cmocka_unit_test(copies_of_two_disks_are_refused),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

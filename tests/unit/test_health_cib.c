@@ -15,26 +15,24 @@ static struct {
 int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output);
 uint64_t __wrap_clock_now_ms(void);
 void __wrap_detect_links(struct health *h);
-void __wrap_detect_pauses(struct health *h) __attribute__((alias("__wrap_detect_links")));
+[[gnu::alias("__wrap_detect_links")]]
+void __wrap_detect_pauses(struct health *h);
 void __wrap_detect_unmanaged(struct health *h);
-void __wrap_detect_failed_actions(struct health *h)
-	__attribute__((alias("__wrap_detect_unmanaged")));
+[[gnu::alias("__wrap_detect_unmanaged")]]
+void __wrap_detect_failed_actions(struct health *h);
 
-void __wrap_detect_unmanaged(struct health *h)
+void __wrap_detect_unmanaged(struct health *)
 {
-	(void)h;
 }
 
-void __wrap_detect_links(struct health *h)
+void __wrap_detect_links(struct health *)
 {
-	(void)h;
 }
 
 void __wrap_detect_this_node(struct health *h);
 
-void __wrap_detect_this_node(struct health *h)
+void __wrap_detect_this_node(struct health *)
 {
-	(void)h;
 }
 
 int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output)
@@ -42,7 +40,7 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 	assert_string_equal(strrchr(argv[0], '/'), "/qarb-crm");
 	assert_in_range(o->timeout_ms, 1, 15000);
 	crm.runs++;
-	for (crm.rules[0] = 0; *argv != NULL; argv++)
+	for (crm.rules[0] = 0; *argv != nullptr; argv++)
 		(void)snprintf(strchr(crm.rules, 0), 64, " %.60s ", *argv);
 	*output = strdup(crm.output);
 	return crm.takes_ms > o->timeout_ms ? CHILD_TIMED_OUT : crm.code;
@@ -62,12 +60,11 @@ static const struct health *examine(int code, const char *output)
 	return health_examine(&shown);
 }
 
-static void the_findings_of_qarb_crm_reach_the_verdict(void **state)
+static void the_findings_of_qarb_crm_reach_the_verdict(void **)
 {
 	struct lab *l = cluster_new(pair);
 	const struct health *h;
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	assert_int_equal(examine(0, "")->problem_count, 0);
 	h = examine(7, "warning\tfencing-delay\ta delay\tremove it\n"
@@ -91,24 +88,23 @@ static void the_findings_of_qarb_crm_reach_the_verdict(void **state)
 	free(l);
 }
 
-static void every_rule_that_can_find_an_error_is_run(void **state)
+static void every_rule_that_can_find_an_error_is_run(void **)
 {
 	FILE *table = fopen("crm-snippets/rules/rules.h", "re");
 	struct lab *l = cluster_new(pair);
 	char line[256], rule[64], severity[16];
 	uint32_t count = 0;
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	(void)examine(0, "");
 	assert_non_null(table);
-	while (fgets(line, sizeof(line), table) != NULL) {
+	while (fgets(line, sizeof(line), table) != nullptr) {
 		if (sscanf(line, " X(%*[^,], \"%63[^\"]\", SEVERITY_%15[A-Z]", rule, severity) !=
 			    2 ||
 		    strcmp(severity, "ERROR") != 0)
 			continue;
 		/* The scheduler finds the services that cannot fail over. */
-		assert_int_equal(strstr(crm.rules, text_make(" %s ", rule)) == NULL,
+		assert_int_equal(strstr(crm.rules, text_make(" %s ", rule)) == nullptr,
 				 strcmp(rule, "infinity-preference") == 0);
 		count++;
 	}
@@ -117,11 +113,10 @@ static void every_rule_that_can_find_an_error_is_run(void **state)
 	free(l);
 }
 
-static void qarb_crm_is_not_run_again_for_the_same_cib(void **state)
+static void qarb_crm_is_not_run_again_for_the_same_cib(void **)
 {
 	struct lab *l = cluster_new(pair);
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	crm.runs = 0;
 	(void)examine(7, "error\tnode-names\ta\tb\n");
@@ -131,19 +126,18 @@ static void qarb_crm_is_not_run_again_for_the_same_cib(void **state)
 	free(l);
 }
 
-static void health_does_not_wait_for_pacemaker(void **state)
+static void health_does_not_wait_for_pacemaker(void **)
 {
 	static const int codes[] = { CHILD_TIMED_OUT, CHILD_NOT_RUN, COMMAND_NOT_PERMITTED };
 	struct lab *l = cluster_new(pair);
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	for (size_t i = 0; i < ARRAY_SIZE(codes); i++)
 		assert_non_null(find(examine(codes[i], ""), "cib-unchecked"));
 	crm.runs = 0;
 	crm.now_ms += 1000;
 	assert_non_null(find(health_examine(&shown), "cib-unchecked"));
-	cluster_cut(0, 0, NULL);
+	cluster_cut(0, 0, nullptr);
 	lab_run(l, 5000);
 	cluster_ask(l, 0, 0);
 	(void)examine(0, "");
@@ -151,14 +145,13 @@ static void health_does_not_wait_for_pacemaker(void **state)
 	free(l);
 }
 
-static void a_node_that_fence_qarb_cannot_fence_is_not_survived(void **state)
+static void a_node_that_fence_qarb_cannot_fence_is_not_survived(void **)
 {
 	static const char alone[] = "warning\tfence-qarb-alone\ta\tb\n";
 	struct lab *l = cluster_new(pair);
 	struct peer_status *node = shown.status.arb.disk[0].peer;
 	const struct health *h;
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	/* Without the key, the agent has unsafe_silence, or qarb-crm finds an error. */
 	assert_int_equal(examine(6, alone)->verdict, HEALTH_HEALTHY);
@@ -185,11 +178,10 @@ static void a_node_that_fence_qarb_cannot_fence_is_not_survived(void **state)
 	free(l);
 }
 
-static void a_slow_node_is_checked(void **state)
+static void a_slow_node_is_checked(void **)
 {
 	struct lab *l = cluster_new(pair);
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	crm.takes_ms = 9000;
 	assert_int_equal(examine(0, "")->problem_count, 0);
@@ -197,24 +189,21 @@ static void a_slow_node_is_checked(void **state)
 	free(l);
 }
 
-static int print_without_qarb_crm(int argc, char **argv)
+static int print_without_qarb_crm(int, char **)
 {
 	const struct health *h = examine(COMMAND_FAILED, "");
 
-	(void)argc;
-	(void)argv;
 	health_print(h, NODES_MAX);
 	status_emit(h, FORM_JSON);
 	return 0;
 }
 
-static void what_was_not_checked_is_neither_promised_nor_denied(void **state)
+static void what_was_not_checked_is_neither_promised_nor_denied(void **)
 {
 	struct lab *l = cluster_new(pair);
 
-	(void)state;
 	cluster_ask(l, 0, 0);
-	assert_int_equal(call(print_without_qarb_crm, "health", NULL), 0);
+	assert_int_equal(call(print_without_qarb_crm, "health", nullptr), 0);
 	assert_printed("survives one of:  the loss of arbiter w1\n"
 		       "not checked:      the loss of node1 or node2\n"
 		       "                  a network split\n");

@@ -24,17 +24,15 @@ enum rc __wrap_peer_name_check(const char *name);
 cs_error_t __wrap_cmap_initialize_map(cmap_handle_t *handle, cmap_map_t map);
 cs_error_t __wrap_cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t *value);
 
-enum rc __wrap_corosync_conf_read(const char *path, struct config_items *items, char *error,
+enum rc __wrap_corosync_conf_read(const char *, struct config_items *items, char *error,
 				  size_t size)
 {
-	(void)path;
 	host.reads++;
 	return corosync_conf_parse(host.conf, strlen(host.conf), items, error, size);
 }
 
-enum rc __wrap_peer_name_check(const char *name)
+enum rc __wrap_peer_name_check(const char *)
 {
-	(void)name;
 	return RC_OK;
 }
 
@@ -46,11 +44,10 @@ cs_error_t __wrap_cmap_initialize_map(cmap_handle_t *handle, cmap_map_t map)
 	return host.refuses || map != CMAP_MAP_STATS ? CS_ERR_ACCESS : CS_OK;
 }
 
-cs_error_t __wrap_cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t *value)
+cs_error_t __wrap_cmap_get_uint8(cmap_handle_t, const char *key, uint8_t *value)
 {
-	(void)handle;
 	for (size_t node = 0; node < ARRAY_SIZE(host.links); node++) {
-		const char *links = host.links[node] != NULL ? host.links[node] : "";
+		const char *links = host.links[node] != nullptr ? host.links[node] : "";
 
 		for (size_t i = 0; links[i] != 0; i++) {
 			const char *own = text_make("stats.knet.node%zu.link%zu.connected", node,
@@ -66,9 +63,8 @@ cs_error_t __wrap_cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t 
 
 void __wrap_detect_this_node(struct health *h);
 
-void __wrap_detect_this_node(struct health *h)
+void __wrap_detect_this_node(struct health *)
 {
-	(void)h;
 }
 
 static struct lab *begin(uint32_t nodes, const char *text)
@@ -95,12 +91,11 @@ static const struct health *assert_problems(struct lab *l, const char *codes)
 	return h;
 }
 
-static void one_dead_link_of_two_is_a_risk(void **state)
+static void one_dead_link_of_two_is_a_risk(void **)
 {
 	struct lab *l = begin(3, TWO_LINKS);
 	const struct health *h;
 
-	(void)state;
 	host.links[1] = "0"; /* the loopback link does not count */
 	host.links[2] = host.links[3] = "1  1";
 	assert_problems(l, "");
@@ -115,11 +110,10 @@ static void one_dead_link_of_two_is_a_risk(void **state)
 	free(l);
 }
 
-static void a_node_that_is_off_is_reported_once(void **state)
+static void a_node_that_is_off_is_reported_once(void **)
 {
 	struct lab *l = begin(4, TWO_LINKS);
 
-	(void)state;
 	l->node[3].up = false;
 	lab_run(l, 6000);
 	host.links[4] = "0  1";
@@ -131,11 +125,10 @@ static void a_node_that_is_off_is_reported_once(void **state)
 	free(l);
 }
 
-static void a_ring_of_four_goes_on_without_the_only_link_of_two_members(void **state)
+static void a_ring_of_four_goes_on_without_the_only_link_of_two_members(void **)
 {
 	struct lab *l = begin(4, ONE_LINK);
 
-	(void)state;
 	assert_problems(l, ""); /* udpu has no such keys */
 	host.links[2] = host.links[4] = "1";
 	host.links[3] = "0";
@@ -144,11 +137,10 @@ static void a_ring_of_four_goes_on_without_the_only_link_of_two_members(void **s
 	free(l);
 }
 
-static void a_corosync_that_does_not_answer_is_a_risk(void **state)
+static void a_corosync_that_does_not_answer_is_a_risk(void **)
 {
 	struct lab *l = begin(2, ONE_LINK);
 
-	(void)state;
 	host.refuses = true;
 	assert_problems(l, "");
 	host.conf = TWO_LINKS;

@@ -15,10 +15,9 @@ static bool has_lists; /* the node that is asked took part in the change */
 
 bool __wrap_outdated_load(const char *path, struct members *nodes);
 
-bool __wrap_outdated_load(const char *path, struct members *nodes)
+bool __wrap_outdated_load(const char *, struct members *nodes)
 {
-	(void)path;
-	*nodes = has_lists ? (struct members){ 1, { 3 } } : (struct members){ 0 };
+	*nodes = has_lists ? (struct members){ 1, { 3 } } : (struct members){};
 	return has_lists;
 }
 
@@ -70,11 +69,10 @@ static struct lab *boot_node3_and_the_old_witness(void)
 	return l;
 }
 
-static void the_node_that_returns_names_the_sync_before_the_old_witness(void **state)
+static void the_node_that_returns_names_the_sync_before_the_old_witness(void **)
 {
 	static const uint64_t rings[] = { 7, 4 };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(rings); i++) {
 		struct lab *l = replace_without_node3();
 
@@ -85,11 +83,10 @@ static void the_node_that_returns_names_the_sync_before_the_old_witness(void **s
 	}
 }
 
-static void it_does_so_after_it_has_reached_the_old_witness(void **state)
+static void it_does_so_after_it_has_reached_the_old_witness(void **)
 {
 	struct lab *l = boot_node3_and_the_old_witness();
 
-	(void)state;
 	look(l, NODE3);
 	assert_printed("\nproblem: arbiter w1 is not shared with node1 and node2" SYNC_FIRST);
 	assert_printed("compare the address behind its name");
@@ -121,11 +118,10 @@ static void assert_only_node3_is_outdated(struct lab *l, const char *member)
 	assert_not_printed("while this node was off");
 }
 
-static void the_old_witness_is_to_stay_off_until_the_sync(void **state)
+static void the_old_witness_is_to_stay_off_until_the_sync(void **)
 {
 	struct lab *l = replace_without_node3();
 
-	(void)state;
 	assert_only_node3_is_outdated(l, "NO");
 	boot_node3(l, 7);
 	assert_only_node3_is_outdated(l, "yes");
@@ -140,11 +136,10 @@ static void the_old_witness_is_to_stay_off_until_the_sync(void **state)
 	free(l);
 }
 
-static void the_sync_gives_all_nodes_the_vote(void **state)
+static void the_sync_gives_all_nodes_the_vote(void **)
 {
 	struct lab *l = boot_node3_and_the_old_witness();
 
-	(void)state;
 	paths[NODE3][0].leads_further = NEW - OLD;
 	corosync_thread_start(l, NODE3, 203);
 	lab_run(l, 20000);
@@ -155,11 +150,10 @@ static void the_sync_gives_all_nodes_the_vote(void **state)
 }
 
 /* The others cannot tell a node that is off from one that is cut off, and votes. */
-static void only_a_restart_forgets_a_node_that_has_left(void **state)
+static void only_a_restart_forgets_a_node_that_has_left(void **)
 {
 	struct lab *l = boot_node3_and_the_old_witness();
 
-	(void)state;
 	cluster_ring(l, 3);
 	cluster_ring(l, 4);
 	corosync_thread_start(l, NODE3, 203);
@@ -179,11 +173,10 @@ static void only_a_restart_forgets_a_node_that_has_left(void **state)
 	free(l);
 }
 
-static void a_restart_that_blocks_an_eviction_is_reported(void **state)
+static void a_restart_that_blocks_an_eviction_is_reported(void **)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 3, .arbiters = 1 });
 
-	(void)state;
 	l->node[NODE3].up = false; /* its qarbd hangs, so it stays in the ring */
 	restart_both(l);
 	lab_run(l, 60000);

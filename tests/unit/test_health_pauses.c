@@ -21,11 +21,11 @@ cs_error_t __wrap_cmap_get_uint64(cmap_handle_t handle, const char *key, uint64_
 cs_error_t __wrap_cmap_get_float(cmap_handle_t handle, const char *key, float *value);
 const struct inquiry *__wrap_inquiry_await(const struct health *h);
 void __wrap_detect_links(struct health *h);
-void __wrap_detect_this_node(struct health *h) __attribute__((alias("__wrap_detect_links")));
+[[gnu::alias("__wrap_detect_links")]]
+void __wrap_detect_this_node(struct health *h);
 
-enum rc __wrap_peer_name_check(const char *name)
+enum rc __wrap_peer_name_check(const char *)
 {
-	(void)name;
 	return RC_OK;
 }
 
@@ -40,36 +40,32 @@ static const struct pause *pause_of(const char *key, const char *field)
 	for (int i = 0; i < KEPT && pauses[i].delay_ms > 0; i++)
 		if (strcmp(key, text_make("stats.schedmiss.%d.%s", i, field)) == 0)
 			return &pauses[i];
-	return NULL;
+	return nullptr;
 }
 
-cs_error_t __wrap_cmap_get_uint64(cmap_handle_t handle, const char *key, uint64_t *value)
+cs_error_t __wrap_cmap_get_uint64(cmap_handle_t, const char *key, uint64_t *value)
 {
 	const struct pause *p = pause_of(key, "timestamp");
 
-	(void)handle;
-	*value = p != NULL ? 1000 * ((uint64_t)time(NULL) - p->ago_s) : 0;
-	return p != NULL ? CS_OK : CS_ERR_NOT_EXIST;
+	*value = p != nullptr ? 1000 * ((uint64_t)time(nullptr) - p->ago_s) : 0;
+	return p != nullptr ? CS_OK : CS_ERR_NOT_EXIST;
 }
 
-cs_error_t __wrap_cmap_get_float(cmap_handle_t handle, const char *key, float *value)
+cs_error_t __wrap_cmap_get_float(cmap_handle_t, const char *key, float *value)
 {
 	const struct pause *p = pause_of(key, "delay");
 
-	(void)handle;
-	*value = p != NULL ? p->delay_ms : 0;
-	return p != NULL ? CS_OK : CS_ERR_NOT_EXIST;
+	*value = p != nullptr ? p->delay_ms : 0;
+	return p != nullptr ? CS_OK : CS_ERR_NOT_EXIST;
 }
 
-const struct inquiry *__wrap_inquiry_await(const struct health *h)
+const struct inquiry *__wrap_inquiry_await(const struct health *)
 {
-	(void)h;
 	return &answers;
 }
 
-void __wrap_detect_links(struct health *h)
+void __wrap_detect_links(struct health *)
 {
-	(void)h;
 }
 
 /* returns: the texts of all problems, each followed by a newline. */
@@ -91,11 +87,10 @@ static const char *problems_of(struct lab *l)
 	"corosync on " node " was paused " what                                                    \
 	"; a pause beyond the token of 3.0 s can get that node fenced\n"
 
-static void only_recent_pauses_near_the_present_token_count(void **state)
+static void only_recent_pauses_near_the_present_token_count(void **)
 {
 	struct lab *l = cluster_new(pair);
 
-	(void)state;
 	assert_string_equal(problems_of(l), "");
 	pauses[0] = (struct pause){ 60, 900 }; /* from before the token was raised */
 	pauses[1] = (struct pause){ 8 * 24 * HOUR_S, 5000 };
@@ -111,13 +106,12 @@ static void only_recent_pauses_near_the_present_token_count(void **state)
 	free(l);
 }
 
-static void each_member_is_named_once(void **state)
+static void each_member_is_named_once(void **)
 {
 	static char own[] = "answer 1 1\npaused for 2.6 s, 11 min ago\n";
 	static char other[] = "answer 1 2\npaused for 4.0 s, 5 s ago\n";
 	struct lab *l = cluster_new(pair);
 
-	(void)state;
 	memset(pauses, 0, sizeof(pauses));
 	answers = (struct inquiry){ .asked = 3, .bridges = 3, .answer = { own, other } };
 	assert_string_equal(problems_of(l), PAUSED("node1", "for 2.6 s, 11 min ago")

@@ -4,11 +4,10 @@
 #include "qarbctl/health/health.h"
 
 /* Give two nodes random weights, paths and states, ask either of them, and split them. */
-static void the_winner_that_it_names_wins(void **state)
+static void the_winner_that_it_names_wins(void **)
 {
-	unsigned seed = 52, wins[3] = { 0 };
+	unsigned seed = 52, wins[3] = {};
 
-	(void)state;
 	for (uint32_t run = 0; run < 48; run++) {
 		struct lab *l = cluster_new((struct shape){ .nodes = 2 + run / 4 % 2,
 							    .arbiters = 1 + 2 * (run / 2 % 2),
@@ -23,12 +22,12 @@ static void the_winner_that_it_names_wins(void **state)
 			if (rand_r(&seed) % 4 == 0)
 				cluster_bridge(l, i, UNABLE_STANDBY);
 			if (rand_r(&seed) % 3 == 0)
-				cluster_cut(i, (uint32_t)rand_r(&seed) % shape.arbiters, NULL);
+				cluster_cut(i, (uint32_t)rand_r(&seed) % shape.arbiters, nullptr);
 		}
 		lab_run(l, 8000);
 		cluster_ask(l, (uint32_t)rand_r(&seed) % 2, 0);
 		named = health_winner(health_judge(&shown));
-		index = named != NULL ? named->node_id - 1 : 2;
+		index = named != nullptr ? named->node_id - 1 : 2;
 		cluster_ring(l, 1);
 		cluster_ring(l, 2);
 		lab_run(l, 12000);
@@ -55,15 +54,14 @@ static bool all_quorate(const struct lab *l)
 static void lose_arbiter(struct lab *l, uint32_t k)
 {
 	for (uint32_t i = 0; i < l->count; i++)
-		cluster_cut(i, k, NULL);
+		cluster_cut(i, k, nullptr);
 }
 
 /* Damage a cluster at random, ask a node, cause one more failure, and compare. */
-static void what_it_says_it_survives_it_survives(void **state)
+static void what_it_says_it_survives_it_survives(void **)
 {
-	unsigned seed = 36, outcomes[2] = { 0 };
+	unsigned seed = 36, outcomes[2] = {};
 
-	(void)state;
 	for (uint32_t run = 0; run < 36; run++) {
 		struct lab *l = cluster_new((struct shape){ .nodes = 2 + run % 3,
 							    .arbiters = 1 + run / 3 % 3,
@@ -76,7 +74,7 @@ static void what_it_says_it_survives_it_survives(void **state)
 			power_off(l, shape.nodes - 1);
 		for (int cuts = rand_r(&seed) % 3; cuts > 0; cuts--)
 			cluster_cut((uint32_t)rand_r(&seed) % shape.nodes,
-				    (uint32_t)rand_r(&seed) % shape.arbiters, NULL);
+				    (uint32_t)rand_r(&seed) % shape.arbiters, nullptr);
 		lab_run(l, 4000);
 		cluster_ask(l, 0, 0);
 		h = health_judge(&shown);
@@ -99,12 +97,11 @@ static void what_it_says_it_survives_it_survives(void **state)
 	assert_true(outcomes[false] >= 6 && outcomes[true] >= 6);
 }
 
-static void votes_and_self_fencing_count(void **state)
+static void votes_and_self_fencing_count(void **)
 {
 	struct lab *l = cluster_new(
 		(struct shape){ .nodes = 3, .arbiters = 1, .algorithm = ALGORITHM_FFSPLIT });
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	assert_int_equal(health_judge(&shown)->fatal_nodes, 0);
 	assert_int_equal(health_judge(&shown)->fatal_arbiters, 0);
@@ -116,11 +113,10 @@ static void votes_and_self_fencing_count(void **state)
 	free(l);
 }
 
-static void a_slow_node_is_fenced_only_when_it_falls_silent(void **state)
+static void a_slow_node_is_fenced_only_when_it_falls_silent(void **)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .disks = true });
 
-	(void)state;
 	paths[1][0].delay_ms = 700;
 	lab_run(l, 10000);
 	for (uint32_t i = 0; i < 10; i++) {
@@ -128,18 +124,17 @@ static void a_slow_node_is_fenced_only_when_it_falls_silent(void **state)
 		cluster_ask(l, 0, 0);
 		assert_string_equal(health_judge(&shown)->next, "");
 	}
-	cluster_cut(1, 0, NULL);
+	cluster_cut(1, 0, nullptr);
 	lab_run(l, 5000);
 	cluster_ask(l, 0, 0);
 	assert_non_null(strstr(health_judge(&shown)->next, "node2 will be fenced in "));
 	free(l);
 }
 
-static void a_fencing_needs_a_dc_with_quorum(void **state)
+static void a_fencing_needs_a_dc_with_quorum(void **)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 3, .arbiters = 1, .disks = true });
 
-	(void)state;
 	paths[1][0].delay_ms = 700;
 	lab_run(l, 10000);
 	power_off(l, 2);

@@ -5,12 +5,11 @@
 
 #define LOGS "'qarbctl timeline --all-nodes' shows what the logs say"
 
-static void with_quorum_ignored_no_winner_is_named(void **state)
+static void with_quorum_ignored_no_winner_is_named(void **)
 {
 	struct lab *l = cluster_new(pair);
 	const struct health *h;
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	shown.status.pacemaker.quorum_ignored = true;
 	h = assert_first("quorum-ignored", "crm_attribute --name no-quorum-policy --delete");
@@ -21,11 +20,10 @@ static void with_quorum_ignored_no_winner_is_named(void **state)
 }
 
 /* The missing node has the property in its own copy of the CIB, so deleting it here is no cure. */
-static void with_quorum_ignored_the_network_comes_before_a_start(void **state)
+static void with_quorum_ignored_the_network_comes_before_a_start(void **)
 {
 	struct lab *l = cluster_new(pair);
 
-	(void)state;
 	l->node[1].up = false;
 	lab_run(l, 7000);
 	cluster_ring(l, 1);
@@ -42,13 +40,12 @@ static void with_quorum_ignored_the_network_comes_before_a_start(void **state)
 	free(l);
 }
 
-static void with_permanent_scores_a_former_primary_is_prepared_first(void **state)
+static void with_permanent_scores_a_former_primary_is_prepared_first(void **)
 {
 	static const char prepare[] = "if a primary was replaced, first prepare that node as "
 				      "databases.md says, or it can be promoted again; then ";
 	struct lab *l = cluster_new(pair);
 
-	(void)state;
 	cib_keeps_scores = true;
 	cluster_bridge(l, 1, UNABLE_STOPPED);
 	lab_run(l, 8000);
@@ -65,11 +62,10 @@ static void with_permanent_scores_a_former_primary_is_prepared_first(void **stat
 	free(l);
 }
 
-static void the_saved_cib_is_read_once_for_all_missing_nodes(void **state)
+static void the_saved_cib_is_read_once_for_all_missing_nodes(void **)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 3, .arbiters = 1 });
 
-	(void)state;
 	l->node[1].up = l->node[2].up = false;
 	lab_run(l, 7000);
 	cluster_ring(l, 1);
@@ -81,11 +77,10 @@ static void the_saved_cib_is_read_once_for_all_missing_nodes(void **state)
 	free(l);
 }
 
-static void each_start_of_a_node_has_the_words_for_a_former_primary(void **state)
+static void each_start_of_a_node_has_the_words_for_a_former_primary(void **)
 {
-	(void)state;
 	for (const struct remedy_type *r = remedy_types; r < remedy_types + REMEDY_COUNT; r++)
-		if (strstr(r->sentence, "{caution}") != NULL)
+		if (strstr(r->sentence, "{caution}") != nullptr)
 			assert_ptr_equal(strstr(r->sentence, "{prepare}"), r->sentence);
 }
 
@@ -98,12 +93,11 @@ static void fencing_failed(struct lab *l, uint64_t ago_ms, bool expected)
 								    { 2, l->now_ms - ago_ms } } };
 }
 
-static void a_fencing_that_blocks_the_recovery_comes_first(void **state)
+static void a_fencing_that_blocks_the_recovery_comes_first(void **)
 {
 	struct lab *l = cluster_new(pair);
 	const struct health *h;
 
-	(void)state;
 	fencing_failed(l, 1000, true);
 	h = assert_first("fencing-failed", "stonith_admin --cleanup --history node2");
 	assert_int_equal(h->verdict, HEALTH_UNPROTECTED);
@@ -134,11 +128,10 @@ static void a_fencing_that_blocks_the_recovery_comes_first(void **state)
 	free(l);
 }
 
-static void no_further_loss_is_called_survived_while_a_fencing_fails(void **state)
+static void no_further_loss_is_called_survived_while_a_fencing_fails(void **)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 3, .arbiters = 1 });
 
-	(void)state;
 	l->node[1].up = false;
 	lab_run(l, 7000);
 	cluster_ring(l, 5);
@@ -148,12 +141,11 @@ static void no_further_loss_is_called_survived_while_a_fencing_fails(void **stat
 	free(l);
 }
 
-static void a_node_without_corosync_waits_for_its_fencing_too(void **state)
+static void a_node_without_corosync_waits_for_its_fencing_too(void **)
 {
 	struct lab *l = cluster_new(pair);
 	struct peer_status *node2 = &shown.status.arb.disk[0].peer[1];
 
-	(void)state;
 	l->node[1].up = false;
 	lab_run(l, 7000);
 	cluster_ring(l, 1);
@@ -172,11 +164,10 @@ static void fail_checks(const char *names)
 	(void)snprintf(shown.status.failing, sizeof(shown.status.failing), "%s", names);
 }
 
-static void a_lost_gateway_comes_before_what_it_may_cause(void **state)
+static void a_lost_gateway_comes_before_what_it_may_cause(void **)
 {
 	struct lab *l = cluster_new(pair);
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	fail_checks("gateway");
 	assert_first("not-fit", "qarbctl heuristics");

@@ -30,13 +30,11 @@ void __wrap_detect_links(struct health *h);
 char *__wrap_crmcheck_state(uint32_t timeout_ms)
 {
 	assert_in_range(timeout_ms, 2000, 5000);
-	return crm_mon != NULL ? strdup(crm_mon) : NULL;
+	return crm_mon != nullptr ? strdup(crm_mon) : nullptr;
 }
 
-void __wrap_crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c)
+void __wrap_crmcheck_run(const char *, uint32_t, struct crmcheck *c)
 {
-	(void)config;
-	(void)timeout_ms;
 	*c = (struct crmcheck){ .result = CRMCHECK_DONE };
 }
 
@@ -48,16 +46,14 @@ uint64_t __wrap_clock_now_ms(void)
 	return now_ms += 60000;
 }
 
-void __wrap_detect_links(struct health *h)
+void __wrap_detect_links(struct health *)
 {
-	(void)h;
 }
 
 void __wrap_detect_this_node(struct health *h);
 
-void __wrap_detect_this_node(struct health *h)
+void __wrap_detect_this_node(struct health *)
 {
-	(void)h;
 }
 
 static const char *codes_of(const struct health *h)
@@ -75,7 +71,7 @@ static uint64_t nodes_at_stake(const struct health *h)
 	return health_has(h, PROBLEM_CIB_UNCHECKED) ? h->unchecked_nodes : h->fatal_nodes;
 }
 
-static void the_verdict_depends_on_what_would_still_fail_over(void **state)
+static void the_verdict_depends_on_what_would_still_fail_over(void **)
 {
 	static const struct {
 		uint32_t nodes;
@@ -103,11 +99,10 @@ static void the_verdict_depends_on_what_would_still_fail_over(void **state)
 		  STATE(NODE1_IN_MAINTENANCE, UNMANAGED("db", "1") MANAGED("web", "2")) },
 		{ 3, HEALTH_UNPROTECTED, 1, "node-unmanaged",
 		  STATE(NODE1_IN_MAINTENANCE, UNMANAGED("db", "1")) },
-		{ 2, HEALTH_AT_RISK, 3, "cib-unchecked", NULL },
+		{ 2, HEALTH_AT_RISK, 3, "cib-unchecked", nullptr },
 		{ 2, HEALTH_AT_RISK, 3, "cib-unchecked", "<result>" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct lab *l = cluster_new(
 			(struct shape){ .nodes = cases[i].nodes, .arbiters = 1 });
@@ -119,7 +114,7 @@ static void the_verdict_depends_on_what_would_still_fail_over(void **state)
 		crm_mon = cases[i].state;
 		cluster_ask(l, 0, 0);
 		/* The primary must not lose a split. */
-		if (crm_mon != NULL && strstr(crm_mon, "'Promoted'><node id='2'") != NULL)
+		if (crm_mon != nullptr && strstr(crm_mon, "'Promoted'><node id='2'") != nullptr)
 			shown.status.arb.policy.tie_breaker = TIE_HIGHEST;
 		h = health_examine(&shown);
 		if (strcmp(codes_of(h), cases[i].codes) != 0 || h->verdict != cases[i].verdict ||
@@ -130,11 +125,10 @@ static void the_verdict_depends_on_what_would_still_fail_over(void **state)
 	}
 }
 
-static void an_idle_node_in_maintenance_is_reported_once(void **state)
+static void an_idle_node_in_maintenance_is_reported_once(void **)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 3, .arbiters = 1 });
 
-	(void)state;
 	cluster_bridge(l, 0, UNABLE_MAINTENANCE);
 	lab_run(l, 1000);
 	cluster_ask(l, 1, 0);
@@ -158,12 +152,11 @@ static struct lab *cluster_without_successor(void)
 	return l;
 }
 
-static void no_eviction_is_foretold_for_a_node_without_a_successor(void **state)
+static void no_eviction_is_foretold_for_a_node_without_a_successor(void **)
 {
 	struct lab *l = cluster_without_successor();
 	const struct health *h;
 
-	(void)state;
 	l->node[1].up = false; /* its qarbd hangs, so it stays in the ring */
 	lab_run(l, 8000);
 	cluster_ask(l, 0, 0);
@@ -176,7 +169,7 @@ static void no_eviction_is_foretold_for_a_node_without_a_successor(void **state)
 	free(l);
 }
 
-static void a_mixed_pair_is_warned_if_its_serving_node_would_lose(void **state)
+static void a_mixed_pair_is_warned_if_its_serving_node_would_lose(void **)
 {
 	static const struct {
 		bool warned;
@@ -189,7 +182,6 @@ static void a_mixed_pair_is_warned_if_its_serving_node_would_lose(void **state)
 	};
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	shown.status.arb.evict.bridge = shown.status.arb.evict.known = true;
 	shown.status.arb.evict.fencer = shown.status.arb.evict.fencing_enabled = true;
@@ -203,7 +195,7 @@ static void a_mixed_pair_is_warned_if_its_serving_node_would_lose(void **state)
 	free(l);
 }
 
-static void a_peer_that_cannot_serve_is_named_without_its_report(void **state)
+static void a_peer_that_cannot_serve_is_named_without_its_report(void **)
 {
 	static const struct {
 		const char *code, *attributes;
@@ -217,7 +209,6 @@ static void a_peer_that_cannot_serve_is_named_without_its_report(void **state)
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 	char text[256];
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	shown.status.arb.evict.bridge = shown.status.arb.evict.known = true;
 	shown.status.arb.evict.fencer = shown.status.arb.evict.fencing_enabled = true;
@@ -233,11 +224,11 @@ static void a_peer_that_cannot_serve_is_named_without_its_report(void **state)
 		if (unable)
 			assert_string_equal(problem_types[h->problems[0]->id].code, cases[i].code);
 	}
-	crm_mon = NULL;
+	crm_mon = nullptr;
 	free(l);
 }
 
-static void a_primary_that_would_lose_a_split_is_a_risk(void **state)
+static void a_primary_that_would_lose_a_split_is_a_risk(void **)
 {
 	static const struct {
 		const char *advice; /* empty: no risk */
@@ -260,7 +251,6 @@ static void a_primary_that_would_lose_a_split_is_a_risk(void **state)
 		{ "use qarb on both", 2, { 1, 9 }, .stock = true },
 	};
 
-	(void)state;
 	crm_mon = STATE("", MANAGED("web", "1") PROMOTED("2"));
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct lab *l = cluster_new(
@@ -281,7 +271,7 @@ static void a_primary_that_would_lose_a_split_is_a_risk(void **state)
 		s->node[0].votes = s->device_votes != 0 ? 2 : 1;
 		h = health_examine(&shown);
 		if (h->verdict != (cases[i].advice[0] != 0 ? HEALTH_AT_RISK : HEALTH_HEALTHY) ||
-		    strstr(h->advice, cases[i].advice) == NULL)
+		    strstr(h->advice, cases[i].advice) == nullptr)
 			fail_msg("case %zu: %s; do: %s", i, h->problem, h->advice);
 		free(l);
 	}
@@ -309,7 +299,7 @@ static const struct health *examine_with(const char *resources, const char *even
 	return health_examine(&shown);
 }
 
-static void a_failed_action_withdraws_the_failovers_that_would_repeat_it(void **state)
+static void a_failed_action_withdraws_the_failovers_that_would_repeat_it(void **)
 {
 	static const struct {
 		uint64_t unchecked;
@@ -329,12 +319,11 @@ static void a_failed_action_withdraws_the_failovers_that_would_repeat_it(void **
 	};
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		const struct health *h = examine_with(cases[i].resources, cases[i].failures);
 
-		if (strstr(h->problem, cases[i].problem) == NULL ||
+		if (strstr(h->problem, cases[i].problem) == nullptr ||
 		    h->unchecked_nodes != cases[i].unchecked)
 			fail_msg("case %zu: '%s'", i, h->problem);
 		assert_int_equal(h->verdict,
@@ -345,7 +334,7 @@ static void a_failed_action_withdraws_the_failovers_that_would_repeat_it(void **
 		assert_int_equal(h->unchecked_split, !h->survives_split);
 	}
 	/* An emergency hides no failure. */
-	cluster_cut(1, 0, NULL);
+	cluster_cut(1, 0, nullptr);
 	lab_run(l, 5000);
 	cluster_ask(l, 0, 0);
 	assert_true(health_has(examine_with(DB, FAILED("db", "promote", "it's")),
@@ -353,12 +342,11 @@ static void a_failed_action_withdraws_the_failovers_that_would_repeat_it(void **
 	free(l);
 }
 
-static void a_member_that_is_being_fenced_counts_as_lost(void **state)
+static void a_member_that_is_being_fenced_counts_as_lost(void **)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 	const struct health *h;
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	assert_string_equal(codes_of(examine_with(DB, FENCING("on", "pending", "it's"))), "");
 	assert_string_equal(codes_of(examine_with(DB, FENCING("off", "success", "it's"))), "");
@@ -376,7 +364,7 @@ static void a_member_that_is_being_fenced_counts_as_lost(void **state)
 #define CONFIRMED ENDED("success", "a human")
 
 /* crm_mon lists the newest fencing first. */
-static void a_confirmation_by_hand_repairs_no_fence_device(void **state)
+static void a_confirmation_by_hand_repairs_no_fence_device(void **)
 {
 	static const struct {
 		const char *codes, *events;
@@ -389,7 +377,6 @@ static void a_confirmation_by_hand_repairs_no_fence_device(void **state)
 	};
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		const struct health *h = examine_with(
@@ -401,11 +388,10 @@ static void a_confirmation_by_hand_repairs_no_fence_device(void **state)
 	free(l);
 }
 
-static void no_fencing_is_foretold_for_a_node_that_crm_mon_shows_as_offline(void **state)
+static void no_fencing_is_foretold_for_a_node_that_crm_mon_shows_as_offline(void **)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 
-	(void)state;
 	l->node[1].up = false;
 	lab_run(l, 7000);
 	cluster_ring(l, 1);
@@ -420,7 +406,7 @@ static void no_fencing_is_foretold_for_a_node_that_crm_mon_shows_as_offline(void
 }
 
 /* Its slot tells how its qarbd ended, and not that the machine has lost power since. */
-static void a_node_that_was_fenced_after_it_left_is_not_told_to_start_pacemaker(void **state)
+static void a_node_that_was_fenced_after_it_left_is_not_told_to_start_pacemaker(void **)
 {
 	static const struct {
 		const char *code;
@@ -435,7 +421,6 @@ static void a_node_that_was_fenced_after_it_left_is_not_told_to_start_pacemaker(
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 	struct peer_status *node2 = &shown.status.arb.disk[0].peer[1];
 
-	(void)state;
 	l->node[1].up = false;
 	lab_run(l, 7000);
 	cluster_ring(l, 1);
@@ -444,7 +429,7 @@ static void a_node_that_was_fenced_after_it_left_is_not_told_to_start_pacemaker(
 		const char *event = text_make(
 			"<fence_event action='reboot' target=\"it's\" status='success' "
 			"completed='%s'/>",
-			ctl_local_time(time(NULL) - cases[i].ago_s));
+			ctl_local_time(time(nullptr) - cases[i].ago_s));
 
 		cluster_ask(l, 0, 0);
 		node2->state = cases[i].left ? SLOT_LEAVING : SLOT_RUNNING;
@@ -456,12 +441,11 @@ static void a_node_that_was_fenced_after_it_left_is_not_told_to_start_pacemaker(
 }
 
 /* `crm_node --remove` can leave a node in the controller's cache, and so it returns to the CIB. */
-static void an_unclean_node_outside_the_nodelist_blocks_every_failover(void **state)
+static void an_unclean_node_outside_the_nodelist_blocks_every_failover(void **)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 	const struct health *h;
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	crm_mon = STATE("<node id='3' name='old' type='member' unclean='false'/>"
 			"<node id='far' name='far' type='remote' unclean='true'/>",
@@ -478,10 +462,8 @@ static void an_unclean_node_outside_the_nodelist_blocks_every_failover(void **st
 
 #define IN_ROLE(id, role, node) RESOURCE(id, "ocf:a:b", "managed='true' role='" role "'", node)
 
-static int show_examined(int argc, char **argv)
+static int show_examined(int, char **)
 {
-	(void)argc;
-	(void)argv;
 	health_print(health_examine(&shown), NODES_MAX);
 	return 0;
 }
@@ -489,16 +471,15 @@ static int show_examined(int argc, char **argv)
 static void assert_table(const char *resources, const char *table)
 {
 	crm_mon = text_make(STATE("", "%s"), resources);
-	assert_int_equal(call(show_examined, "health", NULL), 0);
+	assert_int_equal(call(show_examined, "health", nullptr), 0);
 	assert_printed(text_make("NODE   MEMBER  VOTE  w1             RUNS\n%s", table));
 }
 
-static void the_table_shows_what_runs_on_each_member(void **state)
+static void the_table_shows_what_runs_on_each_member(void **)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 	const char *many = "";
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	assert_table(IN_ROLE("vip", "Started", "1") IN_ROLE("pg", "Master", "1")
 			     IN_ROLE("pg", "Unpromoted", "2") IN_ROLE("far", "Started", "remote"),

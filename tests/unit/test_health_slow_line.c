@@ -9,21 +9,19 @@ static const struct shape resting = { .nodes = 2, .arbiters = 1, .line = true, .
 
 static void says(const char *text)
 {
-	if (strstr(out, text) == NULL)
+	if (strstr(out, text) == nullptr)
 		fail_msg("no '%s' in:\n%s", text, out);
 }
 
-static int show_status(int argc, char **argv)
+static int show_status(int, char **)
 {
-	(void)argc;
-	(void)argv;
 	status_print(health_judge(&shown));
 	return 0;
 }
 
 static void status_says(const char *text)
 {
-	assert_int_equal(call(show_status, "status", NULL), 0);
+	assert_int_equal(call(show_status, "status", nullptr), 0);
 	says(text);
 }
 
@@ -66,12 +64,11 @@ static struct lab *begin_upload(void)
 	return l;
 }
 
-static void a_cluster_is_healthy_throughout_its_rest(void **state)
+static void a_cluster_is_healthy_throughout_its_rest(void **)
 {
 	struct lab *l = begin_rest();
 	uint64_t oldest_ms = 0;
 
-	(void)state;
 	for (uint32_t i = 0; i < 100; i++) {
 		lab_run(l, 230);
 		health_of(l, i % 2, 0);
@@ -88,17 +85,16 @@ static void a_cluster_is_healthy_throughout_its_rest(void **state)
 	free(l);
 }
 
-static void a_slow_line_is_shown_with_its_failover(void **state)
+static void a_slow_line_is_shown_with_its_failover(void **)
 {
 	struct lab *l = begin_upload();
 
-	(void)state;
 	for (uint32_t i = 0; i < 50; i++) {
 		lab_run(l, 130);
 		cluster_ask(l, i % 2, 0);
 		shown.status.arb.policy.stretch_ms = STRETCH_MS;
 		assert_int_equal(assert_first("slow-line")->verdict, HEALTH_HEALTHY);
-		assert_int_equal(call(show_health, "health", NULL), 0);
+		assert_int_equal(call(show_health, "health", nullptr), 0);
 		says("heartbeats take up to 1200 ms, so a failover takes about 14 s now");
 		status_says("info: heartbeats take up to 1200 ms");
 		assert_null(strstr(out, "warning"));
@@ -110,18 +106,17 @@ static void a_slow_line_is_shown_with_its_failover(void **state)
 	free(l);
 }
 
-static void the_slow_line_of_a_partner_is_shown_too(void **state)
+static void the_slow_line_of_a_partner_is_shown_too(void **)
 {
 	struct lab *l = begin_rest();
 
-	(void)state;
 	paths[1][0].delay_ms = 599;
 	lab_run(l, 30000);
 	for (uint32_t i = 0; i < 2; i++) {
 		cluster_ask(l, i, 0);
 		shown.status.arb.policy.stretch_ms = STRETCH_MS;
 		assert_first("slow-line");
-		assert_int_equal(call(show_health, "health", NULL), 0);
+		assert_int_equal(call(show_health, "health", nullptr), 0);
 		says("heartbeats take up to 1200 ms, so a failover takes about 14 s now");
 		status_says("info: heartbeats take up to 1200 ms");
 	}
@@ -129,7 +124,7 @@ static void the_slow_line_of_a_partner_is_shown_too(void **state)
 }
 
 /* Until the times have followed, such a path looks lost. Its node still wins a split. */
-static void a_path_that_turns_slow_names_no_other_winner(void **state)
+static void a_path_that_turns_slow_names_no_other_winner(void **)
 {
 	static const struct shape shapes[] = {
 		{ .nodes = 2, .arbiters = 1, .line = true, .disks = true },
@@ -137,7 +132,6 @@ static void a_path_that_turns_slow_names_no_other_winner(void **state)
 		{ .nodes = 2, .arbiters = 3, .line = true },
 	};
 
-	(void)state;
 	for (size_t s = 0; s < ARRAY_SIZE(shapes); s++) {
 		struct lab *l = cluster_new(shapes[s]);
 
@@ -146,7 +140,7 @@ static void a_path_that_turns_slow_names_no_other_winner(void **state)
 		for (uint32_t i = 0; i < 100; i++) {
 			lab_run(l, 230);
 			health_of(l, i % 2, 0);
-			if (strstr(out, "node2 wins") != NULL)
+			if (strstr(out, "node2 wins") != nullptr)
 				fail_msg("shape %zu, step %u:\n%s", s, i, out);
 		}
 		says("node1 wins");
@@ -154,12 +148,11 @@ static void a_path_that_turns_slow_names_no_other_winner(void **state)
 	}
 }
 
-static void a_path_that_stays_lost_changes_the_winner(void **state)
+static void a_path_that_stays_lost_changes_the_winner(void **)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .line = true });
 
-	(void)state;
-	cluster_cut(0, 0, NULL);
+	cluster_cut(0, 0, nullptr);
 	lab_run(l, 11000);
 	health_of(l, 1, 0);
 	says("node2 wins");
@@ -167,11 +160,10 @@ static void a_path_that_stays_lost_changes_the_winner(void **state)
 }
 
 /* The stretch ends a little later than the longer times, and an outage counts as one heartbeat. */
-static void an_outage_that_is_over_is_no_slow_line(void **state)
+static void an_outage_that_is_over_is_no_slow_line(void **)
 {
 	struct lab *l = begin_rest();
 
-	(void)state;
 	shown.status.arb.policy.stretch_ms = STRETCH_MS;
 	shown.status.arb.disk[0].peer[0].beat_ms_max = 10000;
 	assert_int_equal(health_judge(&shown)->problem_count, 0);
@@ -179,11 +171,10 @@ static void an_outage_that_is_over_is_no_slow_line(void **state)
 }
 
 /* Without a shared long lease, the takeover time of a dead partner includes the stretch. */
-static void a_slow_line_costs_the_winners_quorum_only_without_a_shared_lease(void **state)
+static void a_slow_line_costs_the_winners_quorum_only_without_a_shared_lease(void **)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 3, .arbiters = 1, .line = true });
 
-	(void)state;
 	for (uint32_t i = 0; i < 3; i++)
 		paths[i][0].delay_ms = 599;
 	lab_run(l, 30000);
@@ -199,12 +190,11 @@ static void a_slow_line_costs_the_winners_quorum_only_without_a_shared_lease(voi
 	free(l);
 }
 
-static void a_write_over_a_slow_line_is_not_unanswered(void **state)
+static void a_write_over_a_slow_line_is_not_unanswered(void **)
 {
 	struct lab *l = begin_upload();
 	struct disk_status *d = &shown.status.arb.disk[0];
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	d->write_outstanding = true;
 	d->write_age_ms = 1150;
@@ -214,11 +204,10 @@ static void a_write_over_a_slow_line_is_not_unanswered(void **state)
 	free(l);
 }
 
-static void an_undecided_split_has_no_winner(void **state)
+static void an_undecided_split_has_no_winner(void **)
 {
 	struct lab *l = begin_upload();
 
-	(void)state;
 	cluster_ring(l, 1);
 	cluster_ring(l, 2);
 	lab_run(l, 300);
@@ -230,11 +219,10 @@ static void an_undecided_split_has_no_winner(void **state)
 	free(l);
 }
 
-static void without_the_stretch_a_slow_line_costs_quorum(void **state)
+static void without_the_stretch_a_slow_line_costs_quorum(void **)
 {
 	struct lab *l = begin_upload();
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	assert_int_equal(assert_first("slow-line-costs-quorum")->verdict, HEALTH_AT_RISK);
 	shown.status.arb.policy.stretch_max_ms = 0;
@@ -246,11 +234,10 @@ static void without_the_stretch_a_slow_line_costs_quorum(void **state)
 	free(l);
 }
 
-static void a_vote_without_the_arbiter_survives_no_failover(void **state)
+static void a_vote_without_the_arbiter_survives_no_failover(void **)
 {
 	struct lab *l = begin_rest();
 
-	(void)state;
 	cluster_cut(0, 0, NO_ANSWER);
 	lab_run(l, 16000);
 	assert_int_equal(l->node[0].last_poll, ANSWER_YES);
@@ -266,11 +253,10 @@ static void a_vote_without_the_arbiter_survives_no_failover(void **state)
 	free(l);
 }
 
-static void slow_answers_announce_no_end_of_a_long_lease(void **state)
+static void slow_answers_announce_no_end_of_a_long_lease(void **)
 {
 	struct lab *l = begin_rest();
 
-	(void)state;
 	cluster_cut(0, 0, NO_ANSWER);
 	lab_run(l, 16000);
 	cluster_ask(l, 0, 0);
@@ -290,11 +276,10 @@ static void slow_answers_announce_no_end_of_a_long_lease(void **state)
 	free(l);
 }
 
-static void a_hand_over_is_no_stopped_daemon(void **state)
+static void a_hand_over_is_no_stopped_daemon(void **)
 {
 	struct lab *l = begin_upload();
 
-	(void)state;
 	lab_step(l, &l->node[0], &(struct event){ .type = EVENT_LEAVE });
 	lab_run(l, 5000);
 	cluster_ask(l, 1, 0);
@@ -305,11 +290,10 @@ static void a_hand_over_is_no_stopped_daemon(void **state)
 	free(l);
 }
 
-static void a_lasting_hindrance_of_the_rest_is_named(void **state)
+static void a_lasting_hindrance_of_the_rest_is_named(void **)
 {
 	struct lab *l = begin_rest();
 
-	(void)state;
 	lab_step(l, &l->node[1], &(struct event){ .type = EVENT_WATCHDOG, .u.watchdog_ms = 5000 });
 	lab_run(l, 15000);
 	health_of(l, 0, 0);
@@ -321,17 +305,16 @@ static void a_lasting_hindrance_of_the_rest_is_named(void **state)
 	free(l);
 }
 
-static void a_bucket_without_rest_is_a_warning_with_the_cost(void **state)
+static void a_bucket_without_rest_is_a_warning_with_the_cost(void **)
 {
 	struct lab *l = begin_rest();
 	struct ipc_status *s = &shown.status;
 
-	(void)state;
 	(void)snprintf(s->disk[0].device, sizeof(s->disk[0].device), "s3://votes/web");
 	s->arb.policy.interval_ms = 282;
 	s->arb.rest = REST_WATCHDOG;
 	assert_int_equal(assert_first("bucket-cost")->verdict, HEALTH_AT_RISK);
-	assert_int_equal(call(show_health, "health", NULL), 0);
+	assert_int_equal(call(show_health, "health", nullptr), 0);
 	says("$107 a month");
 	says("rest_ms=0");
 	/* The administrator has accepted the cost. */
@@ -354,12 +337,11 @@ static void a_bucket_without_rest_is_a_warning_with_the_cost(void **state)
 	free(l);
 }
 
-static void the_long_wait_counts_in_the_predictions(void **state)
+static void the_long_wait_counts_in_the_predictions(void **)
 {
 	struct lab *l = cluster_new(resting);
 	struct policy *p = &shown.status.arb.policy;
 
-	(void)state;
 	cluster_ask(l, 0, 0);
 	p->consensus_ms = 200;
 	assert_first("times");

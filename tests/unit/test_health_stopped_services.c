@@ -13,7 +13,7 @@
 #define DONE(rsc, operation) DID(rsc, operation, "0", "0")
 #define PENDING(rsc, operation) DID(rsc, operation, "-1", "193")
 
-static void a_service_that_is_not_up_yet_is_not_healthy(void **state)
+static void a_service_that_is_not_up_yet_is_not_healthy(void **)
 {
 	static const struct {
 		const char *problem, *edit[10];
@@ -33,7 +33,6 @@ static void a_service_that_is_not_up_yet_is_not_healthy(void **state)
 	};
 	struct lab *l;
 
-	(void)state;
 	skip_without_scheduler();
 	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 	cluster_ask(l, 0, 0);
@@ -51,7 +50,7 @@ static void a_service_that_is_not_up_yet_is_not_healthy(void **state)
 #define PING RESOURCES("<clone id='pings'>" DUMMY("ping") "</clone>")
 #define GROUP RESOURCES("<group id='site'>" DUMMY("fs") DUMMY("web") "</group>")
 
-static void what_runs_nowhere_is_a_problem_unless_it_is_switched_off(void **state)
+static void what_runs_nowhere_is_a_problem_unless_it_is_switched_off(void **)
 {
 	static const struct {
 		const char *problem, *edit[14];
@@ -87,7 +86,6 @@ static void what_runs_nowhere_is_a_problem_unless_it_is_switched_off(void **stat
 	};
 	struct lab *l;
 
-	(void)state;
 	skip_without_scheduler();
 	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 	cluster_ask(l, 0, 0);
@@ -104,7 +102,7 @@ static void what_runs_nowhere_is_a_problem_unless_it_is_switched_off(void **stat
 		"crmd=offline", "//node_state[@id='" node "']", "join=down",                       \
 		"//node_state[@id='" node "']", "expected=" expected
 
-static void an_outage_comes_first_while_a_node_is_away(void **state)
+static void an_outage_comes_first_while_a_node_is_away(void **)
 {
 	static const struct {
 		uint32_t down;
@@ -126,7 +124,6 @@ static void an_outage_comes_first_while_a_node_is_away(void **state)
 	};
 	struct lab *l;
 
-	(void)state;
 	skip_without_scheduler();
 	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 	power_off(l, 1);
@@ -134,7 +131,7 @@ static void an_outage_comes_first_while_a_node_is_away(void **state)
 	cluster_ask(l, 0, 0);
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		cluster_cib = scheduler_text(scheduler_cib(2, cases[i].edit));
-		assert_int_equal(call(show_examined, "health", NULL), 0);
+		assert_int_equal(call(show_examined, "health", nullptr), 0);
 		assert_printed(text_make("UNPROTECTED, but has quorum\n%s", cases[i].first));
 		/* The remedy for the node is still shown. */
 		assert_printed("do:      boot node2");
@@ -146,18 +143,17 @@ static void an_outage_comes_first_while_a_node_is_away(void **state)
 	free(l);
 }
 
-static void a_failed_fencing_comes_before_what_the_scheduler_says(void **state)
+static void a_failed_fencing_comes_before_what_the_scheduler_says(void **)
 {
 	struct lab *l;
 
-	(void)state;
 	skip_without_scheduler();
 	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 	cluster_ask(l, 0, 0);
 	shown.status.pacemaker = (struct pacemaker_report){ .expected = 3,
 							    .failed_count = 1,
 							    .failed = { { 2, l->now_ms } } };
-	cluster_cib = scheduler_text(scheduler_cib(2, (const char *const[]){ BY_DRBD, NULL }));
+	cluster_cib = scheduler_text(scheduler_cib(2, (const char *const[]){ BY_DRBD, nullptr }));
 	assert_true(health_has(examine(), PROBLEM_REPLICA_OUTDATED));
 	assert_string_equal(examine()->problem, "the last fencing of node2 has failed");
 	power_off(l, 0);
@@ -167,8 +163,8 @@ static void a_failed_fencing_comes_before_what_the_scheduler_says(void **state)
 							    .failed_count = 1,
 							    .failed = { { 1, l->now_ms } } };
 	cluster_cib = scheduler_text(
-		scheduler_cib(2, (const char *const[]){ THEN, LOST("1", "member"), NULL }));
-	assert_int_equal(call(show_examined, "health", NULL), 0);
+		scheduler_cib(2, (const char *const[]){ THEN, LOST("1", "member"), nullptr }));
+	assert_int_equal(call(show_examined, "health", nullptr), 0);
 	assert_printed("quorum\nproblem: Pacemaker cannot fence node1");
 	assert_printed("\nalso:    Pacemaker has not yet promoted db");
 	free(l);
@@ -177,7 +173,7 @@ static void a_failed_fencing_comes_before_what_the_scheduler_says(void **state)
 #define MAINTENANCE_MODE PROPERTY("maintenance-mode", "true")
 
 /* The cluster is stopped on node1, which has both services. */
-static void an_unmanaged_service_runs_on_a_node_that_has_left(void **state)
+static void an_unmanaged_service_runs_on_a_node_that_has_left(void **)
 {
 	static const struct {
 		bool checked;
@@ -200,7 +196,6 @@ static void an_unmanaged_service_runs_on_a_node_that_has_left(void **state)
 	};
 	struct lab *l;
 
-	(void)state;
 	skip_without_scheduler();
 	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 	power_off(l, 0);
@@ -218,37 +213,35 @@ static void an_unmanaged_service_runs_on_a_node_that_has_left(void **state)
 	free(l);
 }
 
-static void a_service_without_a_known_obstacle_is_not_blamed(void **state)
+static void a_service_without_a_known_obstacle_is_not_blamed(void **)
 {
 	struct lab *l;
 
-	(void)state;
 	skip_without_scheduler();
 	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 	cluster_bridge(l, 1, UNABLE_STOPPED);
 	lab_run(l, 1000);
 	cluster_ask(l, 0, 0);
 	cluster_cib = scheduler_text(
-		scheduler_cib(2, (const char *const[]){ TICKET("app"), NULL }));
+		scheduler_cib(2, (const char *const[]){ TICKET("app"), nullptr }));
 	assert_non_null(strstr(examine()->problem, "until node2 has joined, or has stopped its"));
 	assert_non_null(strstr(examine()->advice, "journalctl -u pacemaker"));
 	free(l);
 }
 
-static void an_outage_needs_neither_the_scheduler_nor_the_bridge(void **state)
+static void an_outage_needs_neither_the_scheduler_nor_the_bridge(void **)
 {
 	const struct health *h;
 	struct lab *l;
 
-	(void)state;
 	skip_without_scheduler();
 	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 	cluster_ask(l, 0, 0);
 	cluster_cib = scheduler_text(
-		scheduler_cib(2, (const char *const[]){ TICKET("db-clone"), WEB, NULL }));
+		scheduler_cib(2, (const char *const[]){ TICKET("db-clone"), WEB, nullptr }));
 	scheduler_replace("exit 78");
 	h = examine();
-	scheduler_replace(NULL);
+	scheduler_replace(nullptr);
 	assert_int_equal(h->problems[0]->id, PROBLEM_RESOURCE_STOPPED);
 	assert_true(health_has(h, PROBLEM_CIB_UNCHECKED));
 	assert_int_equal(h->down_count, 2);
@@ -263,13 +256,12 @@ static void an_outage_needs_neither_the_scheduler_nor_the_bridge(void **state)
 }
 
 /* Until a node has joined the DC, its CIB has no status. */
-static void a_node_whose_pacemaker_starts_does_not_know_what_runs(void **state)
+static void a_node_whose_pacemaker_starts_does_not_know_what_runs(void **)
 {
-	static const char *const edits[] = { THEN, "//node_state", "", NULL };
+	static const char *const edits[] = { THEN, "//node_state", "", nullptr };
 	const struct health *h;
 	struct lab *l;
 
-	(void)state;
 	skip_without_scheduler();
 	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 	cluster_ask(l, 0, 0);

@@ -39,16 +39,16 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 	unit_asked++;
 	*output = strdup(unit);
 	if (strcmp(argv[1], "is-enabled") == 0)
-		return strstr(enabled, text_make("%s ", argv[2])) != NULL ? 0 : 1;
+		return strstr(enabled, text_make("%s ", argv[2])) != nullptr ? 0 : 1;
 	return unit[0] != 0 ? 0 : 1;
 }
 
 void __wrap_detect_links(struct health *h);
-void __wrap_detect_pauses(struct health *h) __attribute__((alias("__wrap_detect_links")));
+[[gnu::alias("__wrap_detect_links")]]
+void __wrap_detect_pauses(struct health *h);
 
-void __wrap_detect_links(struct health *h)
+void __wrap_detect_links(struct health *)
 {
-	(void)h;
 }
 
 static void ask_without_bridge(void)
@@ -65,22 +65,21 @@ static void assert_only(enum problem_id id, const char *words)
 {
 	const struct health *h = health_examine(&shown);
 
-	if (h->problem_count != 1 || h->problems[0]->id != id || strstr(h->problem, words) == NULL)
+	if (h->problem_count != 1 || h->problems[0]->id != id ||
+	    strstr(h->problem, words) == nullptr)
 		fail_msg("%u problems, and the first is: %s", h->problem_count, h->problem);
 	assert_int_equal(h->verdict, HEALTH_AT_RISK);
 }
 
 bool __wrap_nowayout_is(const char *class, const char *device);
 
-bool __wrap_nowayout_is(const char *class, const char *device)
+bool __wrap_nowayout_is(const char *, const char *device)
 {
-	(void)class;
 	return strcmp(device, "/dev/watchdog7") == 0;
 }
 
-static void a_file_that_the_next_start_would_refuse_is_a_risk(void **state)
+static void a_file_that_the_next_start_would_refuse_is_a_risk(void **)
 {
-	(void)state;
 	ask_without_bridge();
 	assert_int_equal(health_examine(&shown)->problem_count, 0);
 	files.corosync_conf = WITH("}");
@@ -91,9 +90,8 @@ static void a_file_that_the_next_start_would_refuse_is_a_risk(void **state)
 	assert_only(PROBLEM_CONFIG_REFUSED, "reload");
 }
 
-static void the_bridge_is_missed_wherever_pacemaker_runs(void **state)
+static void the_bridge_is_missed_wherever_pacemaker_runs(void **)
 {
-	(void)state;
 	ask_without_bridge();
 	shown.status.arb.policy.evict = true;
 	assert_int_equal(health_examine(&shown)->problem_count, 0);
@@ -107,9 +105,8 @@ static void the_bridge_is_missed_wherever_pacemaker_runs(void **state)
 }
 
 /* In maintenance mode, the fence bridge goes on reporting that this node can run resources. */
-static void a_node_whose_pacemaker_is_stopped_is_never_healthy(void **state)
+static void a_node_whose_pacemaker_is_stopped_is_never_healthy(void **)
 {
-	(void)state;
 	ask_without_bridge();
 	fencer = RC_NOTFOUND;
 	cib_is_saved = true;
@@ -128,7 +125,7 @@ static void a_node_whose_pacemaker_is_stopped_is_never_healthy(void **state)
 	cib_is_saved = false;
 }
 
-static void a_qarbd_that_no_unit_starts_is_a_risk(void **state)
+static void a_qarbd_that_no_unit_starts_is_a_risk(void **)
 {
 	static const char *const started[] = {
 		"RequiredBy=\nWantedBy=corosync.service\nLoadState=loaded\n",
@@ -138,7 +135,6 @@ static void a_qarbd_that_no_unit_starts_is_a_risk(void **state)
 		"", /* no systemd */
 	};
 
-	(void)state;
 	ask_without_bridge();
 	fencer = RC_NOTFOUND;
 	unit = "RequiredBy=\nWantedBy=\nLoadState=loaded\n";
@@ -155,9 +151,8 @@ static void a_qarbd_that_no_unit_starts_is_a_risk(void **state)
 	}
 }
 
-static void a_qnetd_without_pacemaker_needs_neither_bridge_nor_heuristics(void **state)
+static void a_qnetd_without_pacemaker_needs_neither_bridge_nor_heuristics(void **)
 {
-	(void)state;
 	ask_without_bridge();
 	fencer = RC_NOTFOUND;
 	shown.status.arb.policy.qnetd = true;
@@ -165,11 +160,10 @@ static void a_qnetd_without_pacemaker_needs_neither_bridge_nor_heuristics(void *
 	assert_false(health_has(health_examine(&shown), PROBLEM_NO_BRIDGE));
 }
 
-static void a_qnetd_gets_advice_on_evictions_until_the_owner_has_chosen(void **state)
+static void a_qnetd_gets_advice_on_evictions_until_the_owner_has_chosen(void **)
 {
 	struct ipc_status *s = &shown.status;
 
-	(void)state;
 	ask_without_bridge();
 	shown.version = IPCWIRE_VERSION;
 	s->arb.policy.qnetd = s->arb.evict.bridge = s->fences_first = true;
@@ -184,12 +178,11 @@ static void a_qnetd_gets_advice_on_evictions_until_the_owner_has_chosen(void **s
 	assert_false(health_has(health_judge(&shown), PROBLEM_NO_EVICTIONS));
 }
 
-static void sbd_with_a_qnetd_gets_the_advice_to_take_a_witness(void **state)
+static void sbd_with_a_qnetd_gets_the_advice_to_take_a_witness(void **)
 {
 	struct ipc_status *s = &shown.status;
 	const struct health *h;
 
-	(void)state;
 	ask_without_bridge();
 	s->arb.evict.bridge = s->arb.evict.known = s->fencing_leaves_running = true;
 	s->fences_first = false;
@@ -210,7 +203,7 @@ static void sbd_with_a_qnetd_gets_the_advice_to_take_a_witness(void **state)
 	assert_false(health_has(health_judge(&shown), PROBLEM_QNETD_WAIT));
 }
 
-static void a_disabled_standin_does_not_start_qarbd_at_boot(void **state)
+static void a_disabled_standin_does_not_start_qarbd_at_boot(void **)
 {
 	static const struct {
 		const char *enabled;
@@ -222,7 +215,6 @@ static void a_disabled_standin_does_not_start_qarbd_at_boot(void **state)
 		{ "", false },
 	};
 
-	(void)state;
 	ask_without_bridge();
 	unit = "RequiredBy=\nWantedBy=corosync-qdevice.service\nLoadState=loaded\n";
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
@@ -233,9 +225,8 @@ static void a_disabled_standin_does_not_start_qarbd_at_boot(void **state)
 	}
 }
 
-static void a_harmful_setting_is_a_risk(void **state)
+static void a_harmful_setting_is_a_risk(void **)
 {
-	(void)state;
 	ask_without_bridge();
 	files.corosync_conf = WITH("watchdog: /dev/watchdog");
 	assert_only(PROBLEM_WATCHDOG_RESETS_ALL, "watchdog = /dev/watchdog: if an arbiter fails");
@@ -245,9 +236,8 @@ static void a_harmful_setting_is_a_risk(void **state)
 	assert_true(health_has(health_examine(&shown), PROBLEM_NOWAYOUT));
 }
 
-static void lms_with_wait_for_all_is_a_risk_with_a_qnetd(void **state)
+static void lms_with_wait_for_all_is_a_risk_with_a_qnetd(void **)
 {
-	(void)state;
 	ask_without_bridge();
 	files.corosync_conf = QNETD("lms", "wait_for_all: 1");
 	assert_only(PROBLEM_LAST_NODE_WAITS, "then waits for all nodes");
@@ -257,7 +247,7 @@ static void lms_with_wait_for_all_is_a_risk_with_a_qnetd(void **state)
 	assert_int_equal(health_examine(&shown)->problem_count, 0);
 }
 
-static void a_third_node_with_ffsplit_gets_advice(void **state)
+static void a_third_node_with_ffsplit_gets_advice(void **)
 {
 	static const struct {
 		uint32_t nodes;
@@ -270,16 +260,15 @@ static void a_third_node_with_ffsplit_gets_advice(void **state)
 		{ 4, ALGORITHM_FFSPLIT, false },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct lab *l = cluster_new(
 			(struct shape){ .nodes = rows[i].nodes, .arbiters = 1 });
 
 		cluster_ask(l, 0, 0);
 		shown.status.arb.policy.algorithm = rows[i].algorithm;
-		assert_int_equal(call(show_health, "health", NULL), 0);
+		assert_int_equal(call(show_health, "health", nullptr), 0);
 		assert_non_null(strstr(out, "HEALTHY"));
-		assert_int_equal(strstr(out, "run 'qarbctl set algorithm=lms'") != NULL,
+		assert_int_equal(strstr(out, "run 'qarbctl set algorithm=lms'") != nullptr,
 				 rows[i].advised);
 		free(l);
 	}

@@ -7,7 +7,7 @@
  * returns: the waits, one bit each, counted from PROBLEM_WAIT_LATE_WRITE. */
 static uint32_t follow_waits(struct lab *l)
 {
-	uint64_t end_ms[PROBLEM_COUNT] = { 0 };
+	uint64_t end_ms[PROBLEM_COUNT] = {};
 	uint32_t seen = 0, unexplained_ms = 0;
 
 	for (uint32_t t = 0; !l->node[0].arb.quorate; t++) {
@@ -39,12 +39,11 @@ static uint32_t follow_waits(struct lab *l)
 
 #define WAIT_BIT(name) (1U << (PROBLEM_WAIT_##name - PROBLEM_WAIT_LATE_WRITE))
 
-static void each_wait_after_a_power_cut_has_its_countdown(void **state)
+static void each_wait_after_a_power_cut_has_its_countdown(void **)
 {
 	struct lab *l = cluster_new(pair);
 	uint32_t waits;
 
-	(void)state;
 	l->node[1].up = false;
 	corosync_thread_start(l, 0, 111);
 	cluster_ring(l, 1);
@@ -55,12 +54,11 @@ static void each_wait_after_a_power_cut_has_its_countdown(void **state)
 	free(l);
 }
 
-static void each_wait_after_a_clean_stop_has_its_countdown(void **state)
+static void each_wait_after_a_clean_stop_has_its_countdown(void **)
 {
 	const uint32_t expected = WAIT_BIT(ELECTION) | WAIT_BIT(CLASSIFY) | WAIT_BIT(HOLDERS);
 	struct lab *l = cluster_new(pair);
 
-	(void)state;
 	l->node[1].up = false;
 	feed_leave(&l->node[0].feed);
 	lab_run(l, 3000);
@@ -72,12 +70,11 @@ static void each_wait_after_a_clean_stop_has_its_countdown(void **state)
 	free(l);
 }
 
-static void the_wait_after_a_failed_write_is_no_silent_disk(void **state)
+static void the_wait_after_a_failed_write_is_no_silent_disk(void **)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .disks = true });
 
-	(void)state;
-	cluster_cut(0, 0, NULL);
+	cluster_cut(0, 0, nullptr);
 	lab_run(l, 2000);
 	cluster_ask(l, 0, 0);
 	shown.status.arb.policy.late_ms = 30000;
@@ -87,14 +84,13 @@ static void the_wait_after_a_failed_write_is_no_silent_disk(void **state)
 	free(l);
 }
 
-static void the_grace_after_a_shared_outage_has_its_countdown(void **state)
+static void the_grace_after_a_shared_outage_has_its_countdown(void **)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .disks = true });
 
-	(void)state;
 	lab_run(l, 10000);
-	cluster_cut(0, 0, NULL);
-	cluster_cut(1, 0, NULL);
+	cluster_cut(0, 0, nullptr);
+	cluster_cut(1, 0, nullptr);
 	lab_run(l, 40000);
 	paths[0][0].cut = false;
 	lab_run(l, 200500);
@@ -108,12 +104,11 @@ static void the_grace_after_a_shared_outage_has_its_countdown(void **state)
 }
 
 /* The end of another wait would read as the end of this one. */
-static void a_cold_start_has_no_countdown(void **state)
+static void a_cold_start_has_no_countdown(void **)
 {
 	struct lab *l = cluster_new(pair);
 	const struct health *h;
 
-	(void)state;
 	l->node[1].up = false;
 	lab_run(l, 7000);
 	cluster_ring(l, 1);
@@ -131,13 +126,12 @@ static void a_cold_start_has_no_countdown(void **state)
 	free(l);
 }
 
-static void a_reset_is_announced_before_a_loss_of_the_vote(void **state)
+static void a_reset_is_announced_before_a_loss_of_the_vote(void **)
 {
 	struct lab *l = cluster_new(pair);
 
-	(void)state;
-	cluster_cut(0, 0, NULL);
-	cluster_cut(1, 0, NULL);
+	cluster_cut(0, 0, nullptr);
+	cluster_cut(1, 0, nullptr);
 	lab_run(l, 4000);
 	cluster_ask(l, 0, 0);
 	assert_null(strstr(health_judge(&shown)->next, "watchdog"));
@@ -147,11 +141,10 @@ static void a_reset_is_announced_before_a_loss_of_the_vote(void **state)
 	free(l);
 }
 
-static void no_countdown_runs_without_the_arbiters(void **state)
+static void no_countdown_runs_without_the_arbiters(void **)
 {
 	struct lab *l = cluster_new(pair);
 
-	(void)state;
 	l->node[1].up = false;
 	corosync_thread_start(l, 0, 111);
 	cluster_ring(l, 1);

@@ -30,7 +30,7 @@ uint64_t __wrap_clock_now_ms(void)
 /* Begin a GET, and work until the server has received it. */
 static void send_request(void)
 {
-	static const char *const headers[] = { NULL };
+	static const char *const headers[] = { nullptr };
 	const struct http_request r = {
 		.url = url, .headers = headers, .ca = "", .timeout_ms = TIMEOUT_MS
 	};
@@ -41,7 +41,7 @@ static void send_request(void)
 	     i++) {
 		assert_true(i < PATIENCE && http_work(&http, PAUSE_MS));
 		if (server < 0)
-			server = accept(listener, NULL, NULL);
+			server = accept(listener, nullptr, nullptr);
 	}
 }
 
@@ -56,12 +56,11 @@ static void answer_request(void)
 }
 
 /* libcurl promises its count of new connections only for a transfer that has ended. */
-static void only_a_new_connection_gets_time_for_its_handshakes(void **state)
+static void only_a_new_connection_gets_time_for_its_handshakes(void **)
 {
 	struct sockaddr_in a = { .sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK) };
 	socklen_t size = sizeof(a);
 
-	(void)state;
 	assert_null(http_load());
 	listener = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
 	assert_true(bind(listener, (struct sockaddr *)&a, size) == 0 && listen(listener, 1) == 0 &&
@@ -89,5 +88,5 @@ int main(void)
 		cmocka_unit_test(only_a_new_connection_gets_time_for_its_handshakes),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -27,9 +27,8 @@ static uint8_t named_after_stop(bool node2_runs_a_service)
 	return named;
 }
 
-static void a_node_whose_services_have_no_weight_is_not_idle(void **state)
+static void a_node_whose_services_have_no_weight_is_not_idle(void **)
 {
-	(void)state;
 	assert_int_equal(named_after_stop(false), 0);
 	assert_int_equal(named_after_stop(true), SLOT_NONE);
 }
@@ -40,5 +39,5 @@ int main(void)
 		cmocka_unit_test(a_node_whose_services_have_no_weight_is_not_idle),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -14,9 +14,8 @@ enum { HOLD_MS = 3000, MINUTE_MS = 60000 };
 
 static struct arb_status report;
 
-static int both_use_their_arbiter(void **state)
+static int both_use_their_arbiter(void **)
 {
-	(void)state;
 	report = (struct arb_status){ .now_ms = clock_now_ms() + MINUTE_MS,
 				      .arbiter_count = 1,
 				      .policy.hold_ms = HOLD_MS,
@@ -33,7 +32,7 @@ static uint32_t spare_votes(void)
 					    .quorum_votes = 2,
 					    .device_votes = 1 };
 
-	if (m == NULL)
+	if (m == nullptr)
 		m = shm_create();
 	assert_non_null(m);
 	answer = (struct evict_answer){ .node_count = 2,
@@ -44,29 +43,25 @@ static uint32_t spare_votes(void)
 	return answer.spare_votes;
 }
 
-static void a_pair_with_its_arbiter_can_spare_a_node(void **state)
+static void a_pair_with_its_arbiter_can_spare_a_node(void **)
 {
-	(void)state;
 	assert_int_equal(spare_votes(), 1);
 }
 
-static void the_vote_of_a_dead_arbiter_does_not_count(void **state)
+static void the_vote_of_a_dead_arbiter_does_not_count(void **)
 {
-	(void)state;
 	report.disk[0].beat_age_ms = HOLD_MS + 1;
 	assert_int_equal(spare_votes(), 0);
 }
 
-static void the_vote_of_alone_does_not_count(void **state)
+static void the_vote_of_alone_does_not_count(void **)
 {
-	(void)state;
 	report.alone = true;
 	assert_int_equal(spare_votes(), 0);
 }
 
-static void an_old_report_of_the_decider_does_not_count(void **state)
+static void an_old_report_of_the_decider_does_not_count(void **)
 {
-	(void)state;
 	report.now_ms = 0;
 	assert_int_equal(spare_votes(), 0);
 }
@@ -83,5 +78,5 @@ int main(void)
 				       both_use_their_arbiter),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -38,12 +38,10 @@ void __wrap_clock_sleep_ms(uint64_t ms)
 	passed_ms += ms;
 }
 
-struct ipc_result __wrap_ipc_request_send(const struct ipc_request *q, int wait_ms,
-					  struct ipc_response *r)
+struct ipc_result __wrap_ipc_request_send(const struct ipc_request *q, int, struct ipc_response *r)
 {
 	struct arb_status *s = &r->status.arb;
 
-	(void)wait_ms;
 	wakes += q->type == IPC_WAKE;
 	r->rc = q->type == IPC_WAKE ? story->answer : RC_OK;
 	s->now_ms = ASKED_MS + passed_ms;
@@ -58,7 +56,7 @@ struct ipc_result __wrap_ipc_request_send(const struct ipc_request *q, int wait_
 	return (struct ipc_result){ .connect = IPC_CONNECT_DONE, .rc = RC_OK };
 }
 
-static void it_waits_for_a_new_round_and_a_later_block(void **state)
+static void it_waits_for_a_new_round_and_a_later_block(void **)
 {
 	static const struct story stories[] = {
 		{ REST_OFF, RC_OK, 100, 500, IPC_WAKE_NEEDLESS, 0 },
@@ -70,7 +68,6 @@ static void it_waits_for_a_new_round_and_a_later_block(void **state)
 		{ REST_RESTING, RC_REFUSED, 100, 500, IPC_WAKE_FORBIDDEN, 0 },
 	};
 
-	(void)state;
 	for (story = stories; story < stories + ARRAY_SIZE(stories); story++) {
 		passed_ms = wakes = 0;
 		assert_int_equal(ipc_wake(WAIT_MS), story->result);
@@ -85,5 +82,5 @@ int main(void)
 		cmocka_unit_test(it_waits_for_a_new_round_and_a_later_block),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -18,11 +18,10 @@
 static struct shm *shm;
 static struct ipc_response answer;
 
-static int open_shm(void **state)
+static int open_shm(void **)
 {
-	(void)state;
 	shm = shm_create();
-	return shm == NULL;
+	return shm == nullptr;
 }
 
 static enum rc ask(enum ipc_type type, const char *name, uint32_t value, uint32_t lease_ms,
@@ -49,11 +48,10 @@ static uint32_t published_sum(uint64_t now_ms)
 	return weight_table_sum(&t, now_ms);
 }
 
-static void a_refusal_says_why_and_publishes_nothing(void **state)
+static void a_refusal_says_why_and_publishes_nothing(void **)
 {
 	char name[NAME_SIZE];
 
-	(void)state;
 	assert_int_equal(ask(IPC_WEIGHT, "two words", 1, 0, 0), RC_BADVALUE);
 	assert_string_not_equal(answer.text, "");
 	assert_int_equal(LATEST_COUNT(&shm->leases), 0);
@@ -66,11 +64,10 @@ static void a_refusal_says_why_and_publishes_nothing(void **state)
 	assert_int_equal(published_sum(0), WEIGHTS_MAX);
 }
 
-static void what_is_set_and_cleared_reaches_the_decider(void **state)
+static void what_is_set_and_cleared_reaches_the_decider(void **)
 {
 	uint64_t count;
 
-	(void)state;
 	assert_int_equal(ask(IPC_WEIGHT, "web", 10, 3000, 1000), RC_OK);
 	assert_int_equal(ask(IPC_WEIGHT, "db", 5, 0, 1000), RC_OK);
 	assert_int_equal(published_sum(1000), 15);
@@ -82,9 +79,8 @@ static void what_is_set_and_cleared_reaches_the_decider(void **state)
 	assert_int_equal(LATEST_COUNT(&shm->leases), count);
 }
 
-static void the_list_names_what_holds(void **state)
+static void the_list_names_what_holds(void **)
 {
-	(void)state;
 	assert_int_equal(ask(IPC_WEIGHT, "web", 10, 3000, 1000), RC_OK);
 	assert_int_equal(ask(IPC_WEIGHT, "gone", 7, 500, 1000), RC_OK);
 	assert_int_equal(ask(IPC_WEIGHT, "db", 5, 0, 1000), RC_OK);
@@ -97,12 +93,11 @@ static void the_list_names_what_holds(void **state)
 	assert_true(answer.weights.weight[1].left_ms == UINT64_MAX);
 }
 
-static void a_killed_service_forgets_nothing(void **state)
+static void a_killed_service_forgets_nothing(void **)
 {
 	pid_t service = fork();
 	int status;
 
-	(void)state;
 	if (service == 0)
 		_exit((int)ask(IPC_WEIGHT, "web", 10, 3000, 1000));
 	assert_int_equal(waitpid(service, &status, 0), service);
@@ -111,12 +106,11 @@ static void a_killed_service_forgets_nothing(void **state)
 	assert_int_equal(published_sum(1000), 15);
 }
 
-static void the_automatic_weight_is_listed_if_it_counts(void **state)
+static void the_automatic_weight_is_listed_if_it_counts(void **)
 {
 	static struct bridge_record bridge = { .facts.weight = 4 };
 	static struct config config;
 
-	(void)state;
 	LATEST_PUT(&shm->bridge, &bridge);
 	LATEST_PUT(&shm->config, &config);
 	assert_int_equal(ask(IPC_WEIGHT, "db", 5, 0, 1000), RC_OK);
@@ -160,5 +154,5 @@ int main(void)
 		cmocka_unit_test_setup(a_new_daemon_has_the_weights_without_a_lease, open_shm),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -50,9 +50,8 @@ int __wrap_statedir_write(int fd, const uint8_t *data, size_t size, uint64_t off
 /* A single thread has no other writers to wait for. */
 void __wrap_clock_sleep_ms(uint64_t ms);
 
-void __wrap_clock_sleep_ms(uint64_t ms)
+void __wrap_clock_sleep_ms(uint64_t)
 {
-	(void)ms;
 }
 
 static uint32_t size_of(uint32_t number)
@@ -119,9 +118,8 @@ static int write_until_the_power_is_lost(void)
 	}
 }
 
-static void nothing_that_was_acknowledged_is_lost(void **state)
+static void nothing_that_was_acknowledged_is_lost(void **)
 {
-	(void)state;
 	for (seed = 0; seed < LIVES; seed++)
 		assert_int_equal(in_new_process(write_until_the_power_is_lost), 0);
 	for (uint32_t i = 0; i < SLOTS; i++)
@@ -157,15 +155,13 @@ static int find_record_of_b(void)
 	return journal_open(dir) == 0 && journal_get("b", 0, data, sizeof(data)) != 0;
 }
 
-static void one_flush_serves_all_that_wait(void **state)
+static void one_flush_serves_all_that_wait(void **)
 {
-	(void)state;
 	assert_int_equal(in_new_process(count_flushes), 1);
 }
 
-static void the_records_of_a_removed_disk_are_dropped(void **state)
+static void the_records_of_a_removed_disk_are_dropped(void **)
 {
-	(void)state;
 	assert_int_equal(in_new_process(count_flushes), 1);
 	assert_int_equal(in_new_process(find_record_of_b), true);
 	assert_int_equal(unlinkat(dir, "b.disk", 0), 0);
@@ -212,36 +208,33 @@ static int find_disk_as_new(void)
 
 	store_init(&store, dir, "a");
 	witness_image(1, image);
-	return journal_open(dir) == 0 && store_load(&store) == 0 && store.unused == NULL &&
+	return journal_open(dir) == 0 && store_load(&store) == 0 && store.unused == nullptr &&
 	       memcmp(store.disk.image, image, sizeof(image)) == 0;
 }
 
-static void a_failed_block_does_not_appear_once_its_slot_was_read(void **state)
+static void a_failed_block_does_not_appear_once_its_slot_was_read(void **)
 {
-	(void)state;
 	assert_int_equal(in_new_process(fail_two_writes), 0);
 	assert_int_equal(in_new_process(find_disk_as_new), true);
 }
 
-static void a_later_format_is_refused(void **state)
+static void a_later_format_is_refused(void **)
 {
 	uint8_t batch[36] = "QARBJRNL\2";
 	char path[BLKDEV_PATH_SIZE];
 
-	(void)state;
 	bytes_store_u32(batch + 32, crc32c_sum(batch, 32));
 	assert_true(fixture_file("journal.0", sizeof(batch), path));
 	assert_true(fixture_put(path, batch, sizeof(batch), 0));
 	assert_int_equal(in_new_process(open_journal), EPROTONOSUPPORT);
 }
 
-static int begin(void **state)
+static int begin(void **)
 {
 	char path[BLKDEV_PATH_SIZE];
 
-	(void)state;
-	numbers = mmap(NULL, sizeof(*numbers), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS,
-		       -1, 0);
+	numbers = mmap(nullptr, sizeof(*numbers), PROT_READ | PROT_WRITE,
+		       MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	if (numbers == MAP_FAILED || !fixture_folder_make() || !fixture_file("a.disk", 0, path) ||
 	    !fixture_file("b.disk", 0, path))
 		return -1;
@@ -250,9 +243,8 @@ static int begin(void **state)
 	return dir < 0 ? -1 : 0;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	(void)fixture_folder_remove();
 	return close(dir) | munmap(numbers, sizeof(*numbers));
 }
@@ -269,5 +261,5 @@ int main(void)
 		cmocka_unit_test_setup_teardown(a_later_format_is_refused, begin, end),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -21,16 +21,14 @@ static int32_t corosync_pid;
 
 enum rc __wrap_peer_find(const char *name, int32_t *pid);
 
-enum rc __wrap_peer_find(const char *name, int32_t *pid)
+enum rc __wrap_peer_find(const char *, int32_t *pid)
 {
-	(void)name;
 	*pid = corosync_pid;
 	return RC_OK;
 }
 
-static int save(void **state)
+static int save(void **)
 {
-	(void)state;
 	(void)snprintf(path, sizeof(path), "/tmp/qarb-keptconf.XXXXXX");
 	assert_int_equal(close(mkstemp(path)), 0);
 	corosync_pid = getpid();
@@ -48,15 +46,13 @@ static int save(void **state)
 	return 0;
 }
 
-static int clean(void **state)
+static int clean(void **)
 {
-	(void)state;
 	return unlink(path);
 }
 
-static void a_typo_or_a_missing_arbiter_leaves_it_in_force(void **state)
+static void a_typo_or_a_missing_arbiter_leaves_it_in_force(void **)
 {
-	(void)state;
 	config_add(&items, "quorum.device.qarb.dead_msec", "1");
 	assert_true(kept_config_load(path, &items, &config));
 	items.count = 0;
@@ -65,24 +61,22 @@ static void a_typo_or_a_missing_arbiter_leaves_it_in_force(void **state)
 	assert_string_equal(config.on_arbiter, "/bin/true a b");
 }
 
-static void a_new_arbiter_ends_it(void **state)
+static void a_new_arbiter_ends_it(void **)
 {
-	(void)state;
 	config_add(&items, "quorum.device.qarb.disk", "san2");
 	assert_false(kept_config_load(path, &items, &config));
 }
 
-static void another_corosync_must_have_the_same_cluster(void **state)
+static void another_corosync_must_have_the_same_cluster(void **)
 {
 	static const char *const changes[][2] = {
-		{ "totem.cluster_name", "other" },  { "nodelist.node.1.nodeid", "3" },
-		{ "nodelist.node.2.nodeid", "3" },  { "nodelist.node.0.quorum_votes", "2" },
-		{ "quorum.device.votes", "2" },	    { "quorum.device.qarb.disk", "san2" },
-		{ "nodelist.node.1.nodeid", NULL }, { "quorum.device.qarb.disk", NULL },
+		{ "totem.cluster_name", "other" },     { "nodelist.node.1.nodeid", "3" },
+		{ "nodelist.node.2.nodeid", "3" },     { "nodelist.node.0.quorum_votes", "2" },
+		{ "quorum.device.votes", "2" },	       { "quorum.device.qarb.disk", "san2" },
+		{ "nodelist.node.1.nodeid", nullptr }, { "quorum.device.qarb.disk", nullptr },
 	};
 	static struct config_items changed;
 
-	(void)state;
 	corosync_pid = getppid();
 	config_add(&items, "quorum.device.qarb.dead_msec", "1");
 	assert_true(kept_config_load(path, &items, &config));
@@ -92,23 +86,21 @@ static void another_corosync_must_have_the_same_cluster(void **state)
 			if (strcmp(items.item[k].key, changes[i][0]) != 0)
 				config_add(&changed, items.item[k].key, items.item[k].value);
 		}
-		if (changes[i][1] != NULL)
+		if (changes[i][1] != nullptr)
 			config_add(&changed, changes[i][0], changes[i][1]);
 		assert_false(kept_config_load(path, &changed, &config));
 	}
 }
 
-static void it_is_checked_again(void **state)
+static void it_is_checked_again(void **)
 {
-	(void)state;
 	config_add(&items, "quorum.device.qarb.of_a_later_release", "1");
 	kept_config_save(path, &items);
 	assert_false(kept_config_load(path, &items, &config));
 }
 
-static void a_damaged_file_is_ignored(void **state)
+static void a_damaged_file_is_ignored(void **)
 {
-	(void)state;
 	assert_int_equal(truncate(path, 4096), 0);
 	assert_false(kept_config_load(path, &items, &config));
 	assert_int_equal(truncate(path, 0), 0);
@@ -127,5 +119,5 @@ int main(void)
 		cmocka_unit_test_setup_teardown(a_damaged_file_is_ignored, save, clean),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -22,9 +22,8 @@ static char path[] = "/tmp/qarb-keyfile.XXXXXX";
 static char seen[2 * KEYFILE_LINE_SIZE];
 static char why[KEYFILE_WHY_SIZE];
 
-static void see(const struct keyfile_key *key, void *context)
+static void see(const struct keyfile_key *key, void *)
 {
-	(void)context;
 	keyfile_format(key, seen + strlen(seen));
 }
 
@@ -36,7 +35,7 @@ static bool read_bytes(const char *bytes, size_t size)
 	assert_int_equal(fwrite(bytes, 1, size, f), size);
 	assert_int_equal(fclose(f), 0);
 	seen[0] = 0;
-	return keyfile_read(path, see, NULL, why);
+	return keyfile_read(path, see, nullptr, why);
 }
 
 static void assert_refused(const char *cause)
@@ -47,7 +46,7 @@ static void assert_refused(const char *cause)
 	assert_null(strstr(why, "c0ffee"));
 }
 
-static void a_key_is_the_same_however_the_file_was_saved(void **state)
+static void a_key_is_the_same_however_the_file_was_saved(void **)
 {
 	static const struct {
 		const char *bytes;
@@ -66,7 +65,6 @@ static void a_key_is_the_same_however_the_file_was_saved(void **state)
 		{ BYTES("\0w\0:\0000\0a") },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(files); i++) {
 		if (!read_bytes(files[i].bytes, files[i].size))
 			fail_msg("file %zu: %s", i, why);
@@ -74,7 +72,7 @@ static void a_key_is_the_same_however_the_file_was_saved(void **state)
 	}
 }
 
-static void an_error_names_the_line_and_the_cause_but_no_secret(void **state)
+static void an_error_names_the_line_and_the_cause_but_no_secret(void **)
 {
 	static const struct {
 		const char *bytes;
@@ -94,28 +92,26 @@ static void an_error_names_the_line_and_the_cause_but_no_secret(void **state)
 		{ BYTES("PK\3\4\0\0w:c0ffee"), ": not a text file" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(files); i++) {
 		assert_false(read_bytes(files[i].bytes, files[i].size));
-		assert_int_equal(errno, strstr(why, "contains no key") != NULL ? ENODATA : EINVAL);
+		assert_int_equal(errno,
+				 strstr(why, "contains no key") != nullptr ? ENODATA : EINVAL);
 		assert_refused(files[i].cause);
 		assert_string_equal(seen, "");
 	}
 }
 
-static void an_invalid_line_does_not_hide_the_other_keys(void **state)
+static void an_invalid_line_does_not_hide_the_other_keys(void **)
 {
-	(void)state;
 	assert_false(read_bytes(BYTES("a:01\nwrong\nb:02\nwrong\n")));
 	assert_refused(":2: expected");
 	assert_string_equal(seen, "a:01\nb:02\n");
 }
 
-static void the_limits_are_exact(void **state)
+static void the_limits_are_exact(void **)
 {
 	char *text = malloc(KEYFILE_SIZE_MAX + 1);
 
-	(void)state;
 	assert_non_null(text);
 	memset(text, 'a', KEYFILE_SIZE_MAX + 1);
 	text[128] = ':';
@@ -133,26 +129,25 @@ static void the_limits_are_exact(void **state)
 	free(text);
 }
 
-static void a_file_that_cannot_be_read_is_named_with_the_cause(void **state)
+static void a_file_that_cannot_be_read_is_named_with_the_cause(void **)
 {
 	bool root = geteuid() == 0;
 	bool good;
 
-	(void)state;
 	assert_true(read_bytes(BYTES("w:c0ffee\n")));
 	assert_int_equal(chmod(path, 0), 0);
 	if (!root || seteuid(65534) == 0) {
-		good = keyfile_read(path, see, NULL, why);
+		good = keyfile_read(path, see, nullptr, why);
 		assert_true(!root || seteuid(0) == 0);
 		assert_false(good);
 		assert_refused(": not readable by user ");
 	}
 	assert_int_equal(unlink(path), 0);
-	assert_false(keyfile_read(path, see, NULL, why));
+	assert_false(keyfile_read(path, see, nullptr, why));
 	assert_int_equal(errno, ENOENT);
 	assert_refused(": No such file");
 	assert_int_equal(mkfifo(path, 0600), 0);
-	assert_false(keyfile_read(path, see, NULL, why));
+	assert_false(keyfile_read(path, see, nullptr, why));
 	assert_refused(": not a regular file");
 }
 
@@ -168,7 +163,7 @@ int main(void)
 	int failed;
 
 	(void)close(mkstemp(path));
-	failed = cmocka_run_group_tests(tests, NULL, NULL);
+	failed = cmocka_run_group_tests(tests, nullptr, nullptr);
 	(void)unlink(path);
 	return failed;
 }

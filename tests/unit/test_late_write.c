@@ -14,18 +14,16 @@
 static char directory[] = "/tmp/qarb-late-write.XXXXXX";
 static char path[64];
 
-static int make_folder(void **state)
+static int make_folder(void **)
 {
-	(void)state;
-	if (mkdtemp(directory) == NULL)
+	if (mkdtemp(directory) == nullptr)
 		return -1;
 	(void)snprintf(path, sizeof(path), "%s/write-failed", directory);
 	return 0;
 }
 
-static int remove_folder(void **state)
+static int remove_folder(void **)
 {
-	(void)state;
 	(void)unlink(path);
 	return rmdir(directory);
 }
@@ -45,17 +43,15 @@ static uint64_t daemon_at(uint64_t now_ms, uint64_t failed_ms)
 	return since_ms;
 }
 
-static void the_first_start_of_a_boot_waits_for_what_was_before_it(void **state)
+static void the_first_start_of_a_boot_waits_for_what_was_before_it(void **)
 {
-	(void)state;
 	(void)unlink(path);
 	assert_int_equal(daemon_at(5000, 0), 1);
 	assert_int_equal(daemon_at(9000, 0), 1);
 }
 
-static void a_failed_write_is_known_to_the_next_daemon(void **state)
+static void a_failed_write_is_known_to_the_next_daemon(void **)
 {
-	(void)state;
 	(void)daemon_at(10000, 12000);
 	assert_int_equal(daemon_at(14000, 0), 12000);
 	assert_int_equal(daemon_at(15000, 16000), 12000);
@@ -63,19 +59,17 @@ static void a_failed_write_is_known_to_the_next_daemon(void **state)
 }
 
 /* The directory survived a boot. */
-static void a_time_to_come_is_taken_for_now(void **state)
+static void a_time_to_come_is_taken_for_now(void **)
 {
-	(void)state;
 	(void)daemon_at(10000, 12000);
 	assert_int_equal(daemon_at(700, 0), 700);
 	assert_int_equal(daemon_at(900, 0), 700);
 }
 
-static void a_file_of_another_kind_is_taken_for_now(void **state)
+static void a_file_of_another_kind_is_taken_for_now(void **)
 {
 	FILE *f;
 
-	(void)state;
 	(void)unlink(path);
 	f = fopen(path, "w");
 	assert_non_null(f);
@@ -84,9 +78,8 @@ static void a_file_of_another_kind_is_taken_for_now(void **state)
 	assert_int_equal(daemon_at(800, 0), 800);
 }
 
-static void without_a_file_nothing_is_known(void **state)
+static void without_a_file_nothing_is_known(void **)
 {
-	(void)state;
 	assert_int_equal(late_write_open("/proc/there-is-no-such-directory/x", 30000), -1);
 	late_write_record(-1, 31000);
 }

@@ -11,30 +11,27 @@
 
 static struct latency latency;
 
-static int start(void **state)
+static int start(void **)
 {
-	(void)state;
 	memset(&latency, 0, sizeof(latency));
 	return 0;
 }
 
-static void nothing_measured_is_nothing_reported(void **state)
+static void nothing_measured_is_nothing_reported(void **)
 {
 	struct ipc_latency s = latency_summarize(&latency);
 
-	(void)state;
 	assert_int_equal(s.count, 0);
 	assert_int_equal(s.p50_us, 0);
 	assert_int_equal(s.p99_us, 0);
 }
 
-static void a_percentile_is_at_most_a_quarter_too_high(void **state)
+static void a_percentile_is_at_most_a_quarter_too_high(void **)
 {
-	(void)state;
 	for (uint64_t us = 1; us < (uint64_t)1 << 30; us = us + us / 7 + 1) {
 		struct ipc_latency s;
 
-		(void)start(NULL);
+		(void)start(nullptr);
 		latency_add(&latency, us);
 		latency_add(&latency, (uint64_t)1 << 31);
 		s = latency_summarize(&latency);
@@ -43,11 +40,10 @@ static void a_percentile_is_at_most_a_quarter_too_high(void **state)
 	}
 }
 
-static void the_hundredth_is_not_in_p99_and_the_max_is_exact(void **state)
+static void the_hundredth_is_not_in_p99_and_the_max_is_exact(void **)
 {
 	struct ipc_latency s;
 
-	(void)state;
 	for (int i = 0; i < 99; i++)
 		latency_add(&latency, 100);
 	latency_add(&latency, 123456789);
@@ -64,11 +60,10 @@ static void the_hundredth_is_not_in_p99_and_the_max_is_exact(void **state)
 	assert_in_range(s.p99_us, 200000, 250000);
 }
 
-static void values_beyond_the_histogram_are_kept_as_max(void **state)
+static void values_beyond_the_histogram_are_kept_as_max(void **)
 {
 	struct ipc_latency s;
 
-	(void)state;
 	latency_add(&latency, UINT64_MAX);
 	s = latency_summarize(&latency);
 	assert_int_equal(s.count, 1);
@@ -76,25 +71,23 @@ static void values_beyond_the_histogram_are_kept_as_max(void **state)
 	assert_true(s.p50_us > (uint64_t)1 << 30);
 }
 
-static void one_long_request_is_not_typical(void **state)
+static void one_long_request_is_not_typical(void **)
 {
 	static const uint64_t samples[][2] = { { 10, 0 },  { 12, 10 },	 { 900, 12 },
 					       { 11, 12 }, { 800, 800 }, { 9, 11 } };
 	static struct latency recent;
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(samples); i++) {
 		latency_add(&recent, samples[i][0]);
 		assert_int_equal(latency_typical_us(&recent), samples[i][1]);
 	}
 }
 
-static void the_lease_follows_two_slow_requests_up_to_a_limit(void **state)
+static void the_lease_follows_two_slow_requests_up_to_a_limit(void **)
 {
 	static struct latency l;
 	struct policy p = { .interval_ms = 300, .hold_ms = 1000, .slow_max_ms = 3000 };
 
-	(void)state;
 	latency_add(&l, 1000);
 	latency_add(&l, 1000);
 	latency_add(&l, 1200000);
@@ -118,5 +111,5 @@ int main(void)
 		cmocka_unit_test_setup(values_beyond_the_histogram_are_kept_as_max, start),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

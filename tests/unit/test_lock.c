@@ -37,7 +37,7 @@ static void ask(struct asker *a, const char *name, bool wait, bool leads)
 		(void)dup2(stderr_fd[1], STDERR_FILENO);
 		(void)close(stderr_fd[1]);
 		(void)close(outcome[0]);
-		byte = (char)(TAKEN + (int)lock_take(fixture_folder, wait, &(int){ 0 }));
+		byte = (char)(TAKEN + (int)lock_take(fixture_folder, wait, &(int){}));
 		if (leads && lock_write_pid(fixture_folder) != RC_OK)
 			_exit(1);
 		if (write(outcome[1], &byte, 1) != 1)
@@ -88,18 +88,17 @@ static void assert_names(const char *line, const char *begin, const struct asker
 	char holder[PROC_NAME_SIZE];
 
 	(void)snprintf(holder, sizeof(holder), ": %s (pid %d) holds ", name, (int)process->pid);
-	if (strstr(line, begin) == NULL || strstr(line, holder) == NULL ||
+	if (strstr(line, begin) == nullptr || strstr(line, holder) == nullptr ||
 	    strchr(line, '\n') != line + strlen(line) - 1)
 		fail_msg("'%s': not one line with '%s' and '%s'", line, begin, holder);
 }
 
-static void a_second_daemon_waits_only_if_it_is_asked_to(void **state)
+static void a_second_daemon_waits_only_if_it_is_asked_to(void **)
 {
 	struct asker daemon;
 	struct asker second;
 	struct asker waiting;
 
-	(void)state;
 	ask(&daemon, "qarbd", false, true);
 	assert_int_equal(outcome(&daemon, PATIENCE_MS), TAKEN + RC_OK);
 	ask(&waiting, "qarbd", true, false);
@@ -114,13 +113,12 @@ static void a_second_daemon_waits_only_if_it_is_asked_to(void **state)
 	end(&waiting, SIGKILL);
 }
 
-static void what_is_left_of_a_daemon_is_named_and_waited_for(void **state)
+static void what_is_left_of_a_daemon_is_named_and_waited_for(void **)
 {
 	struct asker first;
 	struct asker left;
 	struct asker waiting;
 
-	(void)state;
 	/* The pid file of a killed daemon remains. */
 	ask(&first, "qarbd", false, true);
 	assert_int_equal(outcome(&first, PATIENCE_MS), TAKEN + RC_OK);
@@ -136,12 +134,11 @@ static void what_is_left_of_a_daemon_is_named_and_waited_for(void **state)
 	end(&waiting, SIGKILL);
 }
 
-static void a_waiting_daemon_can_be_ended(void **state)
+static void a_waiting_daemon_can_be_ended(void **)
 {
 	static const int numbers[] = { SIGTERM, SIGINT };
 	struct asker left;
 
-	(void)state;
 	ask(&left, "qarbd-disk0", false, false);
 	assert_int_equal(outcome(&left, PATIENCE_MS), TAKEN + RC_OK);
 	for (size_t i = 0; i < ARRAY_SIZE(numbers); i++) {
@@ -154,11 +151,10 @@ static void a_waiting_daemon_can_be_ended(void **state)
 	end(&left, SIGKILL);
 }
 
-static void a_disk_worker_is_named_first_and_a_waiting_daemon_never(void **state)
+static void a_disk_worker_is_named_first_and_a_waiting_daemon_never(void **)
 {
 	struct asker one[4];
 
-	(void)state;
 	ask(&one[0], "qarbd-decider", true, false);
 	assert_int_equal(outcome(&one[0], PATIENCE_MS), TAKEN + RC_OK);
 	ask(&one[1], "qarbd", true, false);

@@ -16,13 +16,12 @@
 
 #include "qarbd/service/log_sink.h"
 
-static void only_the_file_that_systemd_names_is_its_journal(void **state)
+static void only_the_file_that_systemd_names_is_its_journal(void **)
 {
 	FILE *f = tmpfile();
 	struct stat st;
 	char stream[80];
 
-	(void)state;
 	assert_non_null(f);
 	assert_int_equal(fstat(fileno(f), &st), 0);
 	(void)snprintf(stream, sizeof(stream), "%" PRIu64 ":%" PRIu64, (uint64_t)st.st_dev,
@@ -39,7 +38,7 @@ static void only_the_file_that_systemd_names_is_its_journal(void **state)
 		       (uint64_t)st.st_ino);
 	assert_false(log_sink_is_journal(fileno(f), stream));
 	assert_false(log_sink_is_journal(fileno(f), ""));
-	assert_false(log_sink_is_journal(fileno(f), NULL));
+	assert_false(log_sink_is_journal(fileno(f), nullptr));
 	(void)fclose(f);
 	assert_false(log_sink_is_journal(-1, "0:0"));
 }
@@ -68,11 +67,10 @@ static void write_both(bool debug, char *text, size_t size)
 	(void)fclose(f);
 }
 
-static void debugging_also_shows_the_messages_of_libqb(void **state)
+static void debugging_also_shows_the_messages_of_libqb(void **)
 {
 	char text[4096];
 
-	(void)state;
 	(void)unsetenv("JOURNAL_STREAM");
 	write_both(false, text, sizeof(text));
 	assert_non_null(strstr(text, "ours"));
@@ -82,7 +80,7 @@ static void debugging_also_shows_the_messages_of_libqb(void **state)
 	assert_non_null(strstr(text, "of libqb"));
 }
 
-static void each_line_has_its_level_and_a_warning_begins_with_it(void **state)
+static void each_line_has_its_level_and_a_warning_begins_with_it(void **)
 {
 	static const char *const lines[] = {
 		"[crit] crit: 0\n", "[error] error: 1\n", "[warning] warning: 2\n",
@@ -90,7 +88,6 @@ static void each_line_has_its_level_and_a_warning_begins_with_it(void **state)
 	};
 	char text[4096];
 
-	(void)state;
 	(void)unsetenv("JOURNAL_STREAM");
 	write_both(true, text, sizeof(text));
 	for (int level = LEVEL_CRIT; level <= LEVEL_DEBUG; level++)
@@ -107,5 +104,5 @@ int main(void)
 		cmocka_unit_test(only_the_file_that_systemd_names_is_its_journal),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -17,9 +17,8 @@ static struct config config;
 static struct log_event_record record;
 
 /* The slots are not in the order of the node ids, and node 30 has no name. */
-static int make_cluster(void **state)
+static int make_cluster(void **)
 {
-	(void)state;
 	config = (struct config){ .nodes = { .count = 3, .node_id = { 1, 26, 30 } },
 				  .node_name = { "alpha", "beta" },
 				  .arbiter[0].name = "san1" };
@@ -40,9 +39,8 @@ static enum log_level render(enum log_event_id id, uint64_t a, uint64_t b)
 	return render_event((struct log_event){ .id = id, .a = a, .b = b });
 }
 
-static void every_event_has_its_own_words(void **state)
+static void every_event_has_its_own_words(void **)
 {
-	(void)state;
 	for (int i = 0; i < LOG_EVENT_COUNT; i++) {
 		for (int k = 0; k < i; k++) {
 			assert_string_not_equal(log_event_types[i].word, log_event_types[k].word);
@@ -51,9 +49,8 @@ static void every_event_has_its_own_words(void **state)
 	}
 }
 
-static void every_reason_has_a_word(void **state)
+static void every_reason_has_a_word(void **)
 {
-	(void)state;
 	for (uint64_t reason = 0; reason < REASON_COUNT; reason++) {
 		(void)render(LOG_VOTE_NO, 4, reason);
 		assert_ptr_equal(line + strspn(line, "abcdefghijklmnopqrstuvwxyz-=4 ") + 1,
@@ -64,19 +61,18 @@ static void every_reason_has_a_word(void **state)
 static bool has_key(const struct log_event_type *type, const char *key)
 {
 	for (int i = 0; i < LOG_EVENT_VALUES; i++)
-		if (type->value[i].key != NULL && strcmp(type->value[i].key, key) == 0)
+		if (type->value[i].key != nullptr && strcmp(type->value[i].key, key) == 0)
 			return true;
 	return strcmp(key, "arbiter") == 0 && (type->flags & PER_ARBITER) != 0;
 }
 
-static void sentences_use_only_the_keys_of_their_event(void **state)
+static void sentences_use_only_the_keys_of_their_event(void **)
 {
-	(void)state;
 	for (int i = 0; i < LOG_EVENT_COUNT; i++) {
 		const char *at = log_event_types[i].sentence;
 
 		assert_true(strlen(at) > 10);
-		for (; (at = strchr(at, '{')) != NULL; at++) {
+		for (; (at = strchr(at, '{')) != nullptr; at++) {
 			char key[32];
 			char end;
 
@@ -87,9 +83,8 @@ static void sentences_use_only_the_keys_of_their_event(void **state)
 	}
 }
 
-static void a_node_without_a_slot_is_an_error_and_its_end_is_none(void **state)
+static void a_node_without_a_slot_is_an_error_and_its_end_is_none(void **)
 {
-	(void)state;
 	assert_int_equal(render(LOG_SLOTS_FULL, 65, 64), LEVEL_ERR);
 	assert_non_null(strstr(line, "no-slot-free"));
 	assert_non_null(strstr(line, " arbiter=san1 for_node=65 slots=64"));
@@ -99,9 +94,8 @@ static void a_node_without_a_slot_is_an_error_and_its_end_is_none(void **state)
 	assert_null(strstr(line, "for_node"));
 }
 
-static void the_leader_that_is_gone_is_not_called_node_0(void **state)
+static void the_leader_that_is_gone_is_not_called_node_0(void **)
 {
-	(void)state;
 	assert_int_equal(render(LOG_LEADER, 2, 7), LEVEL_NOTICE);
 	assert_string_equal(line,
 			    "leader arbiter=san1 node=2 ballot=7 msg=\"node 2 is the leader\"");
@@ -111,15 +105,14 @@ static void the_leader_that_is_gone_is_not_called_node_0(void **state)
 }
 
 /* The daemon resumes automatically, and a restart would make it forget the rollback. */
-static void a_rollback_does_not_ask_for_a_restart(void **state)
+static void a_rollback_does_not_ask_for_a_restart(void **)
 {
-	(void)state;
 	assert_int_equal(render(LOG_DISK_ROLLED_BACK, 1, 0), LEVEL_CRIT);
 	assert_non_null(strstr(line, "disk-shows-an-older-state"));
 	assert_null(strstr(line, "restart"));
 }
 
-static void sentences_name_nodes_and_print_rings_as_corosync_does(void **state)
+static void sentences_name_nodes_and_print_rings_as_corosync_does(void **)
 {
 	static const struct {
 		struct log_event event;
@@ -151,7 +144,6 @@ static void sentences_name_nodes_and_print_rings_as_corosync_does(void **state)
 		  "msg=\"beta has no slot any more\"" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		(void)render_event(cases[i].event);
 		assert_string_equal(line, cases[i].line);
@@ -159,9 +151,8 @@ static void sentences_name_nodes_and_print_rings_as_corosync_does(void **state)
 }
 
 /* A qnetd is not opened, and can end a connection while it still answers. */
-static void a_qnetd_has_sentences_of_its_own(void **state)
+static void a_qnetd_has_sentences_of_its_own(void **)
 {
-	(void)state;
 	config.policy.qnetd = true;
 	(void)render(LOG_DISK_OPENED, 0, 0);
 	assert_non_null(strstr(line, "\"this node has logged in to the qnetd\""));
@@ -180,14 +171,13 @@ static size_t timeline_kind(const char *text)
 	static const char *const phrases[] = { "vote-", "grant", "peer-", "disk-", "eviction-" };
 	size_t i = 0;
 
-	while (i < ARRAY_SIZE(phrases) && strstr(text, phrases[i]) == NULL)
+	while (i < ARRAY_SIZE(phrases) && strstr(text, phrases[i]) == nullptr)
 		i++;
 	return i;
 }
 
-static void a_sentence_does_not_change_how_the_timeline_reads_the_line(void **state)
+static void a_sentence_does_not_change_how_the_timeline_reads_the_line(void **)
 {
-	(void)state;
 	for (int id = 0; id < LOG_EVENT_COUNT; id++) {
 		for (uint64_t value = 0; value < EVICT_GATE_COUNT; value++) {
 			size_t kind;
@@ -201,9 +191,8 @@ static void a_sentence_does_not_change_how_the_timeline_reads_the_line(void **st
 	}
 }
 
-static void long_names_with_quotes_cost_no_key_and_do_not_end_the_sentence(void **state)
+static void long_names_with_quotes_cost_no_key_and_do_not_end_the_sentence(void **)
 {
-	(void)state;
 	config.nodes.count = record.map.count = NODES_MAX;
 	memset(config.arbiter[0].name, 'a', NAME_SIZE - 1);
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
@@ -219,7 +208,7 @@ static void long_names_with_quotes_cost_no_key_and_do_not_end_the_sentence(void 
 		assert_memory_equal(line, type->word, strlen(type->word));
 		sentence = strstr(line, SENTENCE_KEY) + strlen(SENTENCE_KEY);
 		assert_string_equal(sentence + strcspn(sentence, "\"\\{"), "\"");
-		for (int i = 0; i < LOG_EVENT_VALUES && type->value[i].key != NULL; i++) {
+		for (int i = 0; i < LOG_EVENT_VALUES && type->value[i].key != nullptr; i++) {
 			char key[40];
 
 			(void)snprintf(key, sizeof(key), " %s=", type->value[i].key);
@@ -250,5 +239,5 @@ int main(void)
 			make_cluster),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -20,7 +20,6 @@
 #define WRAP(type, name, ...)                                                                      \
 	type __wrap_##name(__VA_ARGS__);                                                           \
 	type __wrap_##name(__VA_ARGS__)
-#define UNUSED __attribute__((unused))
 
 static struct {
 	pcmk_ipc_callback_t callback;
@@ -30,74 +29,73 @@ static struct {
 	uint32_t lists, pings; /* that were asked for */
 } t;
 
-WRAP(int, pcmk_new_ipc_api, pcmk_ipc_api_t **api, UNUSED enum pcmk_ipc_server server)
+WRAP(int, pcmk_new_ipc_api, pcmk_ipc_api_t **api, enum pcmk_ipc_server)
 {
 	*api = (pcmk_ipc_api_t *)&t;
 	return pcmk_rc_ok;
 }
 
-WRAP(void, pcmk_free_ipc_api, UNUSED pcmk_ipc_api_t *api)
+WRAP(void, pcmk_free_ipc_api, pcmk_ipc_api_t *)
 {
 }
 
-WRAP(void, pcmk_register_ipc_callback, UNUSED pcmk_ipc_api_t *api, pcmk_ipc_callback_t callback,
-     UNUSED void *user)
+WRAP(void, pcmk_register_ipc_callback, pcmk_ipc_api_t *, pcmk_ipc_callback_t callback, void *)
 {
 	t.callback = callback;
 }
 
-WRAP(int, pcmk_connect_ipc, UNUSED pcmk_ipc_api_t *api, UNUSED enum pcmk_ipc_dispatch dispatch)
+WRAP(int, pcmk_connect_ipc, pcmk_ipc_api_t *, enum pcmk_ipc_dispatch)
 {
 	return pcmk_rc_ok;
 }
 
-WRAP(bool, pcmk_ipc_is_connected, UNUSED pcmk_ipc_api_t *api)
+WRAP(bool, pcmk_ipc_is_connected, pcmk_ipc_api_t *)
 {
 	return true;
 }
 
-WRAP(int, pcmk_controld_api_list_nodes, UNUSED pcmk_ipc_api_t *api)
+WRAP(int, pcmk_controld_api_list_nodes, pcmk_ipc_api_t *)
 {
 	t.lists++;
 	return pcmk_rc_ok;
 }
 
-WRAP(int, pcmk_controld_api_ping, UNUSED pcmk_ipc_api_t *api, UNUSED const char *name)
+WRAP(int, pcmk_controld_api_ping, pcmk_ipc_api_t *, const char *)
 {
 	t.pings++;
 	return pcmk_rc_ok;
 }
 
-WRAP(int, pcmk_ipc_purge_node, UNUSED pcmk_ipc_api_t *api, UNUSED const char *name, uint32_t id)
+WRAP(int, pcmk_ipc_purge_node, pcmk_ipc_api_t *, const char *, uint32_t id)
 {
 	assert_true(members_add(&t.forgotten, id));
 	return pcmk_rc_ok;
 }
 
-WRAP(enum rc, peer_name_check, UNUSED const char *name)
+WRAP(enum rc, peer_name_check, const char *)
 {
 	return RC_OK;
 }
 
-WRAP(cs_error_t, cpg_initialize, cpg_handle_t *handle, UNUSED cpg_callbacks_t *callbacks)
+WRAP(cs_error_t, cpg_initialize, cpg_handle_t *handle, cpg_callbacks_t *)
 {
 	*handle = 1;
 	return CS_OK;
 }
 
-WRAP(cs_error_t, cpg_finalize, UNUSED cpg_handle_t handle)
+WRAP(cs_error_t, cpg_finalize, cpg_handle_t)
 {
 	return CS_OK;
 }
 
-WRAP(cs_error_t, cpg_local_get, UNUSED cpg_handle_t handle, unsigned int *self)
+WRAP(cs_error_t, cpg_local_get, cpg_handle_t, unsigned int *self)
 {
 	*self = 1;
 	return CS_OK;
 }
 
-WRAP(cs_error_t, cpg_membership_get, UNUSED cpg_handle_t handle, UNUSED struct cpg_name *group,
-     struct cpg_address *list, int *count)
+WRAP(cs_error_t, cpg_membership_get, cpg_handle_t, struct cpg_name *, struct cpg_address *list,
+     int *count)
 {
 	for (uint32_t i = 0; i < t.controllers.count; i++)
 		list[i].nodeid = t.controllers.node_id[i];
@@ -110,13 +108,13 @@ WRAP(const xmlNode *, cib_link_copy, void)
 	return t.cib;
 }
 
-__attribute__((format(printf, 2, 3))) static void no_log(UNUSED int level,
-							 UNUSED const char *format, ...)
+[[gnu::format(printf, 2, 3)]]
+static void no_log(int, const char *, ...)
 {
 }
 
 /* Pacemaker starts, and the bridge asks for the list of nodes. */
-static int start(UNUSED void **state)
+static int start(void **)
 {
 	static const struct cluster_state starting = { .known = true };
 
@@ -125,11 +123,11 @@ static int start(UNUSED void **state)
 	t.controllers = (struct members){ .count = 1, .node_id = { 1 } };
 	lost_at_start_follow(&starting, no_log);
 	while (t.lists == 0)
-		(void)g_main_context_iteration(NULL, TRUE);
+		(void)g_main_context_iteration(nullptr, TRUE);
 	return 0;
 }
 
-static int end(UNUSED void **state)
+static int end(void **)
 {
 	static const struct cluster_state gone;
 
@@ -147,7 +145,7 @@ static void answer_list(const char *state_of_node2)
 
 	for (size_t i = 0; i < ARRAY_SIZE(nodes); i++)
 		reply.data.nodes = g_list_append(reply.data.nodes, &nodes[i]);
-	t.callback(NULL, pcmk_ipc_event_reply, CRM_EX_OK, &reply, NULL);
+	t.callback(nullptr, pcmk_ipc_event_reply, CRM_EX_OK, &reply, nullptr);
 	g_list_free(reply.data.nodes);
 }
 
@@ -156,7 +154,7 @@ static void answer_ping(const char *fsa_state)
 	pcmk_controld_api_reply_t reply = { .reply_type = pcmk_controld_reply_ping,
 					    .data.ping.fsa_state = fsa_state };
 
-	t.callback(NULL, pcmk_ipc_event_reply, CRM_EX_OK, &reply, NULL);
+	t.callback(nullptr, pcmk_ipc_event_reply, CRM_EX_OK, &reply, nullptr);
 }
 
 static void assert_node2_is_forgotten(void)
@@ -165,7 +163,7 @@ static void assert_node2_is_forgotten(void)
 	assert_int_equal(t.forgotten.node_id[0], 2);
 }
 
-static void the_only_controller_forgets_a_lost_node(UNUSED void **state)
+static void the_only_controller_forgets_a_lost_node(void **)
 {
 	answer_list("member");
 	assert_int_equal(t.forgotten.count, 0);
@@ -173,7 +171,7 @@ static void the_only_controller_forgets_a_lost_node(UNUSED void **state)
 	assert_node2_is_forgotten();
 }
 
-static void a_node_that_a_dc_has_recorded_is_not_forgotten(UNUSED void **state)
+static void a_node_that_a_dc_has_recorded_is_not_forgotten(void **)
 {
 	cibxml_free(t.cib);
 	t.cib = cibxml_parse("<cib><status><node_state id='2' in_ccm='false'/></status></cib>");
@@ -181,7 +179,7 @@ static void a_node_that_a_dc_has_recorded_is_not_forgotten(UNUSED void **state)
 	assert_int_equal(t.forgotten.count, 0);
 }
 
-static void a_third_controller_that_has_joined_forbids_it(UNUSED void **state)
+static void a_third_controller_that_has_joined_forbids_it(void **)
 {
 	assert_true(members_add(&t.controllers, 3));
 	answer_list("lost");
@@ -190,7 +188,7 @@ static void a_third_controller_that_has_joined_forbids_it(UNUSED void **state)
 	assert_int_equal(t.forgotten.count, 0);
 }
 
-static void a_third_controller_that_waits_for_a_dc_allows_it(UNUSED void **state)
+static void a_third_controller_that_waits_for_a_dc_allows_it(void **)
 {
 	assert_true(members_add(&t.controllers, 3));
 	answer_list("lost");
@@ -202,7 +200,7 @@ static void a_third_controller_that_waits_for_a_dc_allows_it(UNUSED void **state
 }
 
 /* This node's controller cannot join its group while the ring is broken. */
-static void in_a_broken_ring_the_peer_is_forgotten_ahead(UNUSED void **state)
+static void in_a_broken_ring_the_peer_is_forgotten_ahead(void **)
 {
 	t.controllers.node_id[0] = 2;
 	answer_list("member");
@@ -220,5 +218,5 @@ int main(void)
 		STARTING(in_a_broken_ring_the_peer_is_forgotten_ahead),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

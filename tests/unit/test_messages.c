@@ -26,7 +26,7 @@ static size_t recorded_size;
 /* Load the file of that name. `message` must have the same bytes at its start. */
 static void assert_begins_as_recorded(const char *name, size_t size)
 {
-	bool records = getenv("RECORD") != NULL;
+	bool records = getenv("RECORD") != nullptr;
 	char path[128];
 	FILE *file;
 
@@ -50,7 +50,7 @@ static void assert_is_recorded(const char *name, size_t size)
 
 /* ---- between qarbd and its clients ---- */
 
-static void requests(void **state)
+static void requests(void **)
 {
 	static const struct {
 		const char *name;
@@ -62,7 +62,6 @@ static void requests(void **state)
 		{ "request-alone", { .type = IPC_ALONE } },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct ipc_request q = cases[i].request;
 
@@ -83,11 +82,10 @@ static void assert_response(const char *name)
 	assert_is_recorded(name, ipcwire_encode_response(&got, message, sizeof(message)));
 }
 
-static void responses(void **state)
+static void responses(void **)
 {
 	struct ipc_check *check = &sent.checks.check[0];
 
-	(void)state;
 	fullest_status(&sent);
 	assert_response("response-status");
 	fullest_why(&sent);
@@ -111,7 +109,7 @@ static void responses(void **state)
 
 /* ---- between qarbd and the fence bridge ---- */
 
-static void sync_of_the_bridge(void **state)
+static void sync_of_the_bridge(void **)
 {
 	static struct evict_sync s = {
 		.facts = { .fencer = true,
@@ -133,13 +131,12 @@ static void sync_of_the_bridge(void **state)
 		.hangs = { 1, { { .node_id = 2, .lasts = true, .since_ms = 15, .due_ms = 16 } } },
 	};
 
-	(void)state;
 	assert_is_recorded("bridge-sync", evictwire_encode_sync(&s, message, sizeof(message)));
 	assert_int_equal(evictwire_decode_sync(recorded, recorded_size, &s), RC_OK);
 	assert_is_recorded("bridge-sync", evictwire_encode_sync(&s, message, sizeof(message)));
 }
 
-static void answer_to_the_bridge(void **state)
+static void answer_to_the_bridge(void **)
 {
 	static struct evict_answer a = {
 		.evict = true,
@@ -154,7 +151,6 @@ static void answer_to_the_bridge(void **state)
 		.orders = { 1, { { 11, 12, 13, 2, FENCE_REBOOT, EVICT_ADMIN, true } } },
 	};
 
-	(void)state;
 	assert_is_recorded("bridge-answer", evictwire_encode_answer(&a, message, sizeof(message)));
 	assert_int_equal(evictwire_decode_answer(recorded, recorded_size, &a), RC_OK);
 	assert_is_recorded("bridge-answer", evictwire_encode_answer(&a, message, sizeof(message)));
@@ -178,78 +174,65 @@ cs_error_t __wrap_cpg_initialize(cpg_handle_t *handle, cpg_callbacks_t *c)
 	return CS_OK;
 }
 
-cs_error_t __wrap_cpg_join(cpg_handle_t handle, const struct cpg_name *group)
+cs_error_t __wrap_cpg_join(cpg_handle_t, const struct cpg_name *group)
 {
-	(void)handle;
 	assert_int_equal(group->length, 4);
 	assert_memory_equal(group->value, "qarb", 4);
 	return CS_OK;
 }
 
-cs_error_t __wrap_cpg_mcast_joined(cpg_handle_t handle, cpg_guarantee_t guarantee,
-				   const struct iovec *v, unsigned int count)
+cs_error_t __wrap_cpg_mcast_joined(cpg_handle_t, cpg_guarantee_t, const struct iovec *v,
+				   unsigned int count)
 {
-	(void)handle;
-	(void)guarantee;
 	assert_int_equal(count, 1);
 	memcpy(message, v->iov_base, v->iov_len);
 	mcast_size = v->iov_len;
 	return CS_OK;
 }
 
-enum rc __wrap_peer_name_check(const char *name)
+enum rc __wrap_peer_name_check(const char *)
 {
-	(void)name;
 	return RC_OK;
 }
 
-static void echo_hello(const struct hello_record *r, void *user)
+static void echo_hello(const struct hello_record *r, void *)
 {
-	(void)user;
 	assert_int_equal(cpg_messages_send(r), RC_OK);
 }
 
-static void echo_pair(const struct pair_heard *heard, void *user)
+static void echo_pair(const struct pair_heard *heard, void *)
 {
-	(void)user;
 	assert_int_equal(cpg_messages_send_pair(&heard->hello), RC_OK);
 }
 
-static void echo_decree(uint32_t node_id, const struct decree_notice *notice, void *user)
+static void echo_decree(uint32_t, const struct decree_notice *notice, void *)
 {
-	(void)node_id;
-	(void)user;
 	assert_int_equal(cpg_messages_send_decree(notice), RC_OK);
 }
 
-static void echo_poison(uint32_t node_id, uint32_t target_id, void *user)
+static void echo_poison(uint32_t, uint32_t target_id, void *)
 {
-	(void)node_id;
-	(void)user;
 	assert_int_equal(cpg_messages_send_poison(target_id), RC_OK);
 }
 
-static void echo_renewal(uint32_t node_id, const struct renewal_message *r, void *user)
+static void echo_renewal(uint32_t, const struct renewal_message *r, void *)
 {
-	(void)node_id;
-	(void)user;
 	assert_int_equal(cpg_messages_send_renewal(r), RC_OK);
 }
 
-static int join_group(void **state)
+static int join_group(void **)
 {
-	(void)state;
 	cpg_messages_take_pair(echo_pair);
 	cpg_messages_take_decrees(echo_decree);
 	cpg_messages_take_poison(echo_poison);
 	cpg_messages_take_renewals(echo_renewal);
-	return cpg_messages_connect(echo_hello, NULL) == RC_OK ? 0 : -1;
+	return cpg_messages_connect(echo_hello, nullptr) == RC_OK ? 0 : -1;
 }
 
 static void hear(size_t size)
 {
 	mcast_size = 0;
-	callbacks.cpg_deliver_fn(1, NULL, SENDER_ID, 99, recorded, size);
+	callbacks.cpg_deliver_fn(1, nullptr, SENDER_ID, 99, recorded, size);
 }
 
 /* in: check, assert_begins_as_recorded() if the recorded release ignores appended fields. */
@@ -260,33 +243,31 @@ static void assert_exchanged(const char *name, void (*check)(const char *name, s
 	check(name, mcast_size);
 }
 
-static void hellos_with_slots(void **state)
+static void hellos_with_slots(void **)
 {
 	struct hello_record r = {
 		.arbiter_index = 2,
 		.hello = { .node_id = SENDER_ID, .incarnation = 0x11, .sequence = 0x22 },
 	};
 
-	(void)state;
 	fixture_uuid(r.hello.uuid);
-	echo_hello(&r, NULL);
+	echo_hello(&r, nullptr);
 	assert_exchanged("hello", assert_is_recorded);
 	r.hello.calm_block = 0x33;
-	echo_hello(&r, NULL);
+	echo_hello(&r, nullptr);
 	assert_exchanged("hello-calm", assert_is_recorded);
 	r.hello.calm_block = 0;
 	r.hello.sequence = HELLO_CUT_OFF;
-	echo_hello(&r, NULL);
+	echo_hello(&r, nullptr);
 	assert_exchanged("hello-cut-off", assert_is_recorded);
 }
 
-static void a_hello_of_another_size_than_its_version_has_is_ignored(void **state)
+static void a_hello_of_another_size_than_its_version_has_is_ignored(void **)
 {
 	struct hello_record r = { .hello = { .node_id = SENDER_ID, .calm_block = 5 } };
 	size_t size;
 
-	(void)state;
-	echo_hello(&r, NULL);
+	echo_hello(&r, nullptr);
 	size = mcast_size;
 	memcpy(recorded, message, size);
 	hear(size - 8);
@@ -297,7 +278,7 @@ static void a_hello_of_another_size_than_its_version_has_is_ignored(void **state
 	assert_int_equal(mcast_size, size);
 }
 
-static void hello_of_a_pair(void **state)
+static void hello_of_a_pair(void **)
 {
 	const struct pair_hello hello = {
 		.node_id = SENDER_ID,
@@ -317,12 +298,11 @@ static void hello_of_a_pair(void **state)
 		.asks = true,
 	};
 
-	(void)state;
 	assert_int_equal(cpg_messages_send_pair(&hello), RC_OK);
 	assert_exchanged("hello-pair", assert_begins_as_recorded);
 }
 
-static void alone_poison_and_renewal(void **state)
+static void alone_poison_and_renewal(void **)
 {
 	const struct decree_notice notice = { .ring = { .seq = 2, .node_id = 4 }, .stamp_ms = 5 };
 	struct renewal_message renewal = { .asker_id = 1,
@@ -331,13 +311,12 @@ static void alone_poison_and_renewal(void **state)
 					   .disk.generation = 4,
 					   .recorded = 5 };
 
-	(void)state;
 	fixture_uuid(renewal.disk.uuid);
-	echo_decree(SENDER_ID, &notice, NULL);
+	echo_decree(SENDER_ID, &notice, nullptr);
 	assert_exchanged("alone", assert_begins_as_recorded);
-	echo_poison(SENDER_ID, 2, NULL);
+	echo_poison(SENDER_ID, 2, nullptr);
 	assert_exchanged("poison", assert_is_recorded);
-	echo_renewal(SENDER_ID, &renewal, NULL);
+	echo_renewal(SENDER_ID, &renewal, nullptr);
 	assert_exchanged("renewal", assert_begins_as_recorded);
 }
 
@@ -354,5 +333,5 @@ int main(void)
 		cmocka_unit_test(alone_poison_and_renewal),
 	};
 
-	return cmocka_run_group_tests(tests, join_group, NULL);
+	return cmocka_run_group_tests(tests, join_group, nullptr);
 }

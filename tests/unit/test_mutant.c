@@ -20,9 +20,8 @@ static int faulty(void)
 	return 0;
 }
 
-static void refuses_a_name_that_no_code_has(void **state)
+static void refuses_a_name_that_no_code_has(void **)
 {
-	(void)state;
 	assert_true(mutant_select("test_first"));
 	assert_false(mutant_select("test_firs"));
 	assert_int_equal(faulty(), 0);
@@ -31,22 +30,20 @@ static void refuses_a_name_that_no_code_has(void **state)
 	assert_int_equal(faulty(), 0);
 }
 
-static void switches_on_the_selected_fault_only(void **state)
+static void switches_on_the_selected_fault_only(void **)
 {
-	(void)state;
-	assert_true(mutant_select(NULL));
+	assert_true(mutant_select(nullptr));
 	assert_int_equal(faulty(), 0);
 	assert_true(mutant_select("test_first"));
 	assert_int_equal(faulty(), 1);
 	assert_true(mutant_select("test_second"));
 	assert_int_equal(faulty(), 2);
-	assert_true(mutant_select(NULL));
+	assert_true(mutant_select(nullptr));
 	assert_int_equal(faulty(), 0);
 }
 
-static void switches_on_each_of_several(void **state)
+static void switches_on_each_of_several(void **)
 {
-	(void)state;
 	assert_true(mutant_select("test_second,test_first"));
 	assert_int_equal(faulty(), 1);
 	assert_true(mutant_is("test_second"));
@@ -58,12 +55,11 @@ static void switches_on_each_of_several(void **state)
 	assert_int_equal(faulty(), 0);
 }
 
-static void lists_every_name(void **state)
+static void lists_every_name(void **)
 {
-	const char *name = NULL;
+	const char *name = nullptr;
 	unsigned int found = 0;
 
-	(void)state;
 	while ((name = mutant_next(name))) {
 		assert_true(mutant_select(name));
 		found++;
@@ -80,5 +76,5 @@ int main(void)
 		cmocka_unit_test(lists_every_name),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -10,11 +10,10 @@ static struct issued ca, other_ca;
 
 /* ---- the protocol ---- */
 
-static void the_handshake_has_the_bytes_of_the_specification(void **state)
+static void the_handshake_has_the_bytes_of_the_specification(void **)
 {
 	int fd;
 
-	(void)state;
 	nbd_serve(NO_TLS);
 	fd = plain_greeted();
 	SEND(fd, FLAGS OPTION("\3", "\0"));
@@ -33,12 +32,11 @@ static void the_handshake_has_the_bytes_of_the_specification(void **state)
 	assert_string_equal(nbd_log(), "");
 }
 
-static void a_wrong_option_is_refused_and_the_next_is_understood(void **state)
+static void a_wrong_option_is_refused_and_the_next_is_understood(void **)
 {
 	static const char filler[0x2000];
 	int fd;
 
-	(void)state;
 	nbd_serve(NO_TLS);
 	fd = plain_greeted();
 	SEND(fd, FLAGS OPTION("\x08", "\0") OPTION("\x63", "\3") "xyz" OPTION("\5", "\0"));
@@ -60,11 +58,10 @@ static void a_wrong_option_is_refused_and_the_next_is_understood(void **state)
 	expect_end(fd);
 }
 
-static void a_client_that_breaks_the_protocol_is_closed_at_once(void **state)
+static void a_client_that_breaks_the_protocol_is_closed_at_once(void **)
 {
 	int fd;
 
-	(void)state;
 	nbd_serve(NO_TLS);
 	SEND((fd = plain_greeted()), "GET / HTTP/1.1\r\n\r\n");
 	expect_end(fd);
@@ -91,9 +88,8 @@ static void a_client_that_breaks_the_protocol_is_closed_at_once(void **state)
 	await_log("too many options");
 }
 
-static void libnbd_connects_with_each_kind_of_handshake(void **state)
+static void libnbd_connects_with_each_kind_of_handshake(void **)
 {
-	(void)state;
 	nbd_serve(NO_TLS);
 	for (uint32_t flags = 0; flags <= LIBNBD_HANDSHAKE_FLAG_MASK; flags++) {
 		struct nbd_handle *h = handle_for("demo");
@@ -108,12 +104,11 @@ static void libnbd_connects_with_each_kind_of_handshake(void **state)
 	assert_string_equal(nbd_log(), "");
 }
 
-static void a_wrong_request_fails_and_the_next_is_served(void **state)
+static void a_wrong_request_fails_and_the_next_is_served(void **)
 {
 	static uint8_t data[DIALOGUE_PAYLOAD_MAX + 1];
 	struct nbd_handle *h;
 
-	(void)state;
 	nbd_serve(NO_TLS);
 	h = connected_to("large");
 	assert_int_equal(raw_read(h, data, 2, WINDOWWIRE_END - 1), EINVAL);
@@ -136,7 +131,7 @@ static void a_wrong_request_fails_and_the_next_is_served(void **state)
 }
 
 /* To a node, EPERM and EINVAL mean that a block was refused. So no other error may become these. */
-static void the_errors_of_an_export_reach_the_client(void **state)
+static void the_errors_of_an_export_reach_the_client(void **)
 {
 	static const int errors[][2] = { { EPERM, EPERM },   { EINVAL, EINVAL },
 					 { ENOSPC, ENOSPC }, { ESHUTDOWN, ESHUTDOWN },
@@ -145,7 +140,6 @@ static void the_errors_of_an_export_reach_the_client(void **state)
 	struct nbd_handle *h;
 	uint8_t byte = 0;
 
-	(void)state;
 	nbd_serve(NO_TLS);
 	h = connected_to("errors");
 	for (size_t i = 0; i < ARRAY_SIZE(errors); i++) {
@@ -162,14 +156,13 @@ static void save_certificates(void)
 	save_pair("node/ca", ca);
 	save_issued("node/client", &ca, "node1", 100);
 	save_pair("w/ca", ca);
-	save_issued("w/server", &ca, NULL, 100);
+	save_issued("w/server", &ca, nullptr, 100);
 }
 
-static void a_node_logs_in_with_a_key_or_learns_why_not(void **state)
+static void a_node_logs_in_with_a_key_or_learns_why_not(void **)
 {
 	char address[64];
 
-	(void)state;
 	nbd_serve(BY_KEY);
 	save_certificates();
 	node_fails(FAILURE_BAD_KEY, "the witness uses keys, but this node has a certificate",
@@ -181,19 +174,18 @@ static void a_node_logs_in_with_a_key_or_learns_why_not(void **state)
 	save("node/keys.psk", KEY_A);
 	node_connects();
 	(void)snprintf(address, sizeof(address), "witness:127.0.0.1:%u/refused", nbd_port);
-	refused(disk("dump", address, NULL), 1, "the witness refuses: not for 'a'");
+	refused(disk("dump", address, nullptr), 1, "the witness refuses: not for 'a'");
 	(void)snprintf(address, sizeof(address), "witness:127.0.0.1:%u/demo?tls=off", nbd_port);
-	refused(disk("dump", address, NULL), 1, "the witness requires TLS");
+	refused(disk("dump", address, nullptr), 1, "the witness requires TLS");
 	await_log("refused: the client does not use TLS");
 	nbd_serve(NO_TLS);
 	node_fails(FAILURE_TLS_DIFFERS, "the witness runs without TLS", "");
 }
 
-static void a_node_logs_in_with_a_certificate_or_learns_why_not(void **state)
+static void a_node_logs_in_with_a_certificate_or_learns_why_not(void **)
 {
 	struct nbd_handle *h = handle_for("demo");
 
-	(void)state;
 	save_certificates();
 	nbd_serve(BY_CERTIFICATE);
 	node_connects();
@@ -213,22 +205,21 @@ static void a_node_logs_in_with_a_certificate_or_learns_why_not(void **state)
 	await_log("refused: this witness needs TLS with a certificate from its authority");
 }
 
-static void a_revoked_certificate_is_refused(void **state)
+static void a_revoked_certificate_is_refused(void **)
 {
 	struct issued client = issue(&ca, "node1", 100);
 	gnutls_x509_crl_t list;
 	char pem[4096];
 	size_t size = sizeof(pem);
 
-	(void)state;
 	save_certificates();
 	save_pair("node/client", client);
 	assert_int_equal(gnutls_x509_crl_init(&list), 0);
 	assert_int_equal(gnutls_x509_crl_set_version(list, 2) |
-				 gnutls_x509_crl_set_this_update(list, time(NULL) - 1000) |
-				 gnutls_x509_crl_set_next_update(list, time(NULL) + 100000) |
+				 gnutls_x509_crl_set_this_update(list, time(nullptr) - 1000) |
+				 gnutls_x509_crl_set_next_update(list, time(nullptr) + 100000) |
 				 gnutls_x509_crl_set_crt(list, client.certificate,
-							 time(NULL) - 1000),
+							 time(nullptr) - 1000),
 			 0);
 	assert_int_equal(gnutls_x509_crl_sign2(list, ca.certificate, ca.key, GNUTLS_DIG_SHA256, 0),
 			 0);
@@ -241,13 +232,12 @@ static void a_revoked_certificate_is_refused(void **state)
 		   "revoked");
 }
 
-static void an_unusable_certificate_is_named(void **state)
+static void an_unusable_certificate_is_named(void **)
 {
 	static const char *const files[] = { "w/ca-cert.pem", "w/server-cert.pem",
 					     "w/server-key.pem", "w/ca-crl.pem" };
 	char why[CHANNEL_WHY_SIZE];
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(files); i++) {
 		save_certificates();
 		save(files[i], "half a file");
@@ -258,11 +248,10 @@ static void an_unusable_certificate_is_named(void **state)
 
 /* A client with libnbd's defaults asks for structured replies, and for no description.
  * It lets libnbd check the certificate, and reads and writes whole blocks. */
-static void a_plain_nbd_client_is_served(void **state)
+static void a_plain_nbd_client_is_served(void **)
 {
 	static uint8_t written[HEADWIRE_DISK_SIZE], got[HEADWIRE_DISK_SIZE];
 
-	(void)state;
 	save_certificates();
 	save("key", KEY_A);
 	for (size_t i = 0; i < sizeof(written); i++)
@@ -288,11 +277,10 @@ static void a_plain_nbd_client_is_served(void **state)
 	}
 }
 
-static void nothing_is_served_before_the_login(void **state)
+static void nothing_is_served_before_the_login(void **)
 {
 	int fd;
 
-	(void)state;
 	nbd_serve(BY_KEY);
 	SEND((fd = plain_greeted()), FLAGS OPTION("\3", "\0") OPTION("\7", "\6") "\0\0\0\0\0\0");
 	EXPECT(fd, ERROR("\3", "\5") ERROR("\7", "\5"));
@@ -304,34 +292,33 @@ static void nothing_is_served_before_the_login(void **state)
 	expect_end(fd);
 }
 
-/* in: option, of nbdinfo; key, the name of a file, or NULL. */
+/* in: option, of nbdinfo; key, the name of a file, or nullptr. */
 static void nbdinfo_prints(const char *option, const char *export, const char *key,
 			   const char *phrase)
 {
 	char uri[3 * BLKDEV_PATH_SIZE];
-	const char *const argv[] = { "nbdinfo", option, uri, NULL };
+	const char *const argv[] = { "nbdinfo", option, uri, nullptr };
 	char *output;
 
-	if (key == NULL)
+	if (key == nullptr)
 		(void)snprintf(uri, sizeof(uri), "nbd://127.0.0.1:%u/%s", nbd_port, export);
 	else
 		(void)snprintf(uri, sizeof(uri), "nbds://a@127.0.0.1:%u/%s?tls-psk-file=%s",
 			       nbd_port, export, test_path(key));
 	if (child_run(argv, &(struct child_options){ .timeout_ms = NBD_WAIT_MS }, &output) != 0 ||
-	    strstr(output, phrase) == NULL)
+	    strstr(output, phrase) == nullptr)
 		fail_msg("nbdinfo %s %s: no '%s' in:\n%s", option, uri, phrase, output);
 	free(output);
 }
 
-static void nbdinfo_talks_to_the_server(void **state)
+static void nbdinfo_talks_to_the_server(void **)
 {
-	(void)state;
 	/* NOLINTNEXTLINE(cert-env33-c): a fixed command */
 	if (system("command -v nbdinfo >/dev/null") != 0)
 		skip_because("needs nbdinfo");
 	nbd_serve(NO_TLS);
-	nbdinfo_prints("--size", "demo", NULL, "532480");
-	nbdinfo_prints("--list", "", NULL, "newstyle-fixed without TLS");
+	nbdinfo_prints("--size", "demo", nullptr, "532480");
+	nbdinfo_prints("--list", "", nullptr, "newstyle-fixed without TLS");
 	nbd_serve(BY_KEY);
 	save("key", KEY_A);
 	nbdinfo_prints("--content", "ro", "key", "is_read_only: true");
@@ -341,8 +328,8 @@ static void nbdinfo_talks_to_the_server(void **state)
 
 static int begin_all(void **state)
 {
-	ca = issue(NULL, "ca", 100);
-	other_ca = issue(NULL, "other", 100);
+	ca = issue(nullptr, "ca", 100);
+	other_ca = issue(nullptr, "other", 100);
 	return make_folder(state);
 }
 

@@ -8,11 +8,10 @@
 #include "sys/clock.h" /* so that the libraries of the fixture are linked */
 #include "witness/nbd/server.h"
 
-static void clients_that_are_silent_or_slow_are_closed(void **state)
+static void clients_that_are_silent_or_slow_are_closed(void **)
 {
 	int silent, in_option, in_tls, turned_away, in_write;
 
-	(void)state;
 	nbd_config.patience_ms = 2000;
 	nbd_serve(BY_KEY);
 	SEND((in_tls = plain_greeted()), FLAGS OPTION("\5", "\0") "\x16\3\1");
@@ -40,12 +39,11 @@ static void clients_that_are_silent_or_slow_are_closed(void **state)
 	await_log("closed: it does not finish a request");
 }
 
-static void an_idle_client_and_slow_storage_have_any_time(void **state)
+static void an_idle_client_and_slow_storage_have_any_time(void **)
 {
 	struct nbd_handle *idle, *waiting;
 	uint8_t byte = 0;
 
-	(void)state;
 	nbd_config.patience_ms = 2000;
 	nbd_serve(NO_TLS);
 	assert_serves(idle = connected_to("demo"));
@@ -57,12 +55,11 @@ static void an_idle_client_and_slow_storage_have_any_time(void **state)
 	assert_string_equal(nbd_log(), "");
 }
 
-static void the_oldest_waiting_connection_makes_room(void **state)
+static void the_oldest_waiting_connection_makes_room(void **)
 {
 	struct nbd_handle *served, *late;
 	int silent[12];
 
-	(void)state;
 	nbd_config.waiting_max = 4;
 	nbd_serve(NO_TLS);
 	served = connected_to("demo");
@@ -80,12 +77,11 @@ static void the_oldest_waiting_connection_makes_room(void **state)
 		(void)close(silent[i]);
 }
 
-static void a_full_server_refuses_at_once_and_recovers(void **state)
+static void a_full_server_refuses_at_once_and_recovers(void **)
 {
 	int first, second, fd;
 	char byte;
 
-	(void)state;
 	nbd_config.threads_max = 2;
 	nbd_serve(NO_TLS);
 	first = plain_admitted();
@@ -117,11 +113,10 @@ static void allow_one_thread(void)
 	threads_left = 1;
 }
 
-static void a_lack_of_threads_is_logged_and_harms_no_client(void **state)
+static void a_lack_of_threads_is_logged_and_harms_no_client(void **)
 {
 	struct nbd_handle *served;
 
-	(void)state;
 	nbd_prepare = allow_one_thread;
 	nbd_serve(NO_TLS);
 	served = connected_to("demo");
@@ -139,7 +134,7 @@ int __real_gnutls_handshake(gnutls_session_t tls);
 int __wrap_gnutls_handshake(gnutls_session_t tls);
 int __wrap_gnutls_handshake(gnutls_session_t tls)
 {
-	if (instead_of_handshake != NULL) {
+	if (instead_of_handshake != nullptr) {
 		instead_of_handshake(gnutls_transport_get_ptr(tls));
 		return GNUTLS_E_PREMATURE_TERMINATION;
 	}
@@ -149,11 +144,10 @@ int __wrap_gnutls_handshake(gnutls_session_t tls)
 	return error_without_memory;
 }
 
-static void a_lack_of_memory_is_no_wrong_key(void **state)
+static void a_lack_of_memory_is_no_wrong_key(void **)
 {
 	static const int errors[] = { GNUTLS_E_MEMORY_ERROR, GNUTLS_E_RECEIVED_ILLEGAL_PARAMETER };
 
-	(void)state;
 	save("node/keys.psk", KEY_A);
 	for (size_t i = 0; i < ARRAY_SIZE(errors); i++) {
 		error_without_memory = errors[i];
@@ -202,7 +196,7 @@ static void die_without_memory(struct channel *c)
 	(void)raise(SIGKILL);
 }
 
-static void a_login_that_is_cut_short_is_no_wrong_key(void **state)
+static void a_login_that_is_cut_short_is_no_wrong_key(void **)
 {
 	static const struct {
 		void (*event)(struct channel *c);
@@ -215,42 +209,39 @@ static void a_login_that_is_cut_short_is_no_wrong_key(void **state)
 		{ die_without_memory, FAILURE_OTHER, "the handshake failed", "" },
 	};
 
-	(void)state;
 	save("node/keys.psk", KEY_A);
 	nbd_prepare = allow_one_thread;
 	for (size_t i = 0; i < 2 * ARRAY_SIZE(cases); i++) {
 		instead_of_handshake = cases[i / 2].event;
 		nbd_serve(BY_KEY);
-		instead_of_handshake = NULL;
+		instead_of_handshake = nullptr;
 		node_fails(cases[i / 2].failure, cases[i / 2].cause, cases[i / 2].logged);
 		(void)kill(servers[--server_count], SIGKILL);
-		assert_true(waitpid(servers[server_count], NULL, 0) > 0);
+		assert_true(waitpid(servers[server_count], nullptr, 0) > 0);
 	}
 }
 
-static void a_client_that_has_given_up_gets_no_thread(void **state)
+static void a_client_that_has_given_up_gets_no_thread(void **)
 {
 	const struct linger reset = { .l_onoff = 1, .l_linger = 0 };
 	int fd;
 
-	(void)state;
 	nbd_prepare = allow_one_thread;
 	nbd_serve(NO_TLS);
 	assert_int_equal(kill(servers[0], SIGSTOP), 0);
-	assert_int_equal(waitpid(servers[0], NULL, WUNTRACED), servers[0]);
+	assert_int_equal(waitpid(servers[0], nullptr, WUNTRACED), servers[0]);
 	fd = plain_connect();
 	assert_int_equal(setsockopt(fd, SOL_SOCKET, SO_LINGER, &reset, sizeof(reset)), 0);
 	assert_int_equal(close(fd) | kill(servers[0], SIGCONT), 0);
 	(void)close(plain_admitted());
 }
 
-static void large_requests_share_a_limited_memory(void **state)
+static void large_requests_share_a_limited_memory(void **)
 {
 	static uint8_t data[DIALOGUE_PAYLOAD_MAX];
 	int fd[DIALOGUE_LARGE_TOTAL / DIALOGUE_PAYLOAD_MAX + 1];
 	struct nbd_handle *h;
 
-	(void)state;
 	nbd_serve(NO_TLS);
 	for (size_t i = 0; i < ARRAY_SIZE(fd); i++)
 		SEND((fd[i] = plain_admitted()), REQUEST("\1", "\0\x10\0\0"));

@@ -19,12 +19,11 @@ static struct members list(uint32_t count, const uint32_t *ids)
 	return m;
 }
 
-static void a_full_list_takes_no_more_but_still_takes_a_double(void **state)
+static void a_full_list_takes_no_more_but_still_takes_a_double(void **)
 {
 	struct members m;
 	struct members before;
 
-	(void)state;
 	memset(&m, 0, sizeof(m));
 	for (uint32_t i = 0; i < NODES_MAX; i++)
 		assert_true(members_add(&m, 1000 - 2 * i));
@@ -38,23 +37,21 @@ static void a_full_list_takes_no_more_but_still_takes_a_double(void **state)
 	assert_memory_equal(&m, &before, sizeof(m));
 }
 
-static void members_are_kept_in_order_without_doubles(void **state)
+static void members_are_kept_in_order_without_doubles(void **)
 {
 	static const uint32_t ids[] = { 7, 3, 0xffffffff, 3, 1, 7, 5 };
 	static const uint32_t sorted[] = { 1, 3, 5, 7, 0xffffffff, 0 };
 	struct members m = list(7, ids);
 
-	(void)state;
 	assert_int_equal(m.count, 5);
 	assert_memory_equal(m.node_id, sorted, sizeof(sorted));
 }
 
-static void a_node_that_is_no_member_is_not_found(void **state)
+static void a_node_that_is_no_member_is_not_found(void **)
 {
 	static const uint32_t ids[] = { 1, 3 };
 	struct members m = list(2, ids);
 
-	(void)state;
 	assert_false(members_contain(&m, 0));
 	assert_false(members_contain(&m, 2));
 	assert_false(members_contain(&m, 4));
@@ -65,7 +62,7 @@ static void a_node_that_is_no_member_is_not_found(void **state)
 	assert_false(members_contain(&m, 3));
 }
 
-static void lists_differ_by_one_member_or_by_count(void **state)
+static void lists_differ_by_one_member_or_by_count(void **)
 {
 	static const uint32_t ids[] = { 1, 3, 4 };
 	static const uint32_t others[] = { 1, 2, 4 };
@@ -74,14 +71,13 @@ static void lists_differ_by_one_member_or_by_count(void **state)
 	struct members c = list(3, others);
 	struct members d = list(3, ids);
 
-	(void)state;
 	assert_false(members_same(&a, &b));
 	assert_false(members_same(&b, &a));
 	assert_false(members_same(&a, &c));
 	assert_true(members_same(&a, &d));
 }
 
-static void rings_differ_by_sequence_or_by_representative(void **state)
+static void rings_differ_by_sequence_or_by_representative(void **)
 {
 	struct ring_id a = { 8, 1, 0 };
 	struct ring_id b = { 8, 2, 0 };
@@ -90,7 +86,6 @@ static void rings_differ_by_sequence_or_by_representative(void **state)
 	struct ring_id none = { 0, 0, 0 };
 	struct ring_id first = { 0, 1, 0 };
 
-	(void)state;
 	assert_false(ring_same(&a, &b));
 	assert_false(ring_same(&a, &c));
 	assert_true(ring_same(&a, &d));
@@ -99,11 +94,10 @@ static void rings_differ_by_sequence_or_by_representative(void **state)
 	assert_false(ring_none(&a));
 }
 
-static void a_free_slot_is_nobodys(void **state)
+static void a_free_slot_is_nobodys(void **)
 {
 	struct slot_map map;
 
-	(void)state;
 	memset(&map, 0, sizeof(map));
 	assert_int_equal(slot_map_find(&map, 0), SLOT_NONE);
 	map.count = 3;
@@ -117,11 +111,10 @@ static void a_free_slot_is_nobodys(void **state)
 	assert_int_equal(slot_map_find(&map, 9), SLOT_NONE);
 }
 
-static void the_used_slots_are_those_with_a_node(void **state)
+static void the_used_slots_are_those_with_a_node(void **)
 {
 	struct slot_map map;
 
-	(void)state;
 	memset(&map, 0, sizeof(map));
 	assert_true(slot_map_used(&map) == 0);
 	map.count = NODES_MAX;
@@ -144,5 +137,5 @@ int main(void)
 		cmocka_unit_test(the_used_slots_are_those_with_a_node),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

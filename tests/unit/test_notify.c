@@ -18,11 +18,10 @@
 static int manager = -1;
 static struct sockaddr_un address = { .sun_family = AF_UNIX };
 
-static int listen_as_manager(void **state)
+static int listen_as_manager(void **)
 {
 	char name[64];
 
-	(void)state;
 	manager = socket(AF_UNIX, SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
 	(void)snprintf(name, sizeof(name), "@qarb-test-notify-%d", (int)getpid());
 	(void)snprintf(address.sun_path + 1, sizeof(address.sun_path) - 1, "%s", name + 1);
@@ -31,9 +30,8 @@ static int listen_as_manager(void **state)
 		    (socklen_t)(offsetof(struct sockaddr_un, sun_path) + strlen(name))) != 0;
 }
 
-static int hang_up(void **state)
+static int hang_up(void **)
 {
-	(void)state;
 	(void)close(manager);
 	return unsetenv("NOTIFY_SOCKET");
 }
@@ -52,21 +50,19 @@ static int hear(char *what, size_t size)
 	return count;
 }
 
-static void without_a_manager_there_is_nobody_to_notify(void **state)
+static void without_a_manager_there_is_nobody_to_notify(void **)
 {
-	(void)state;
 	(void)unsetenv("NOTIFY_SOCKET");
 	assert_true(notify_ready());
 }
 
 /* A busy manager, for example during a reload, accepts no messages for a while. If a message does
  * not arrive in time, the manager considers the start failed. */
-static void readiness_is_not_reported_until_the_manager_has_taken_it(void **state)
+static void readiness_is_not_reported_until_the_manager_has_taken_it(void **)
 {
 	char text[64];
 	int sent = 0;
 
-	(void)state;
 	while (sent < 100000 && notify_ready())
 		sent++;
 	assert_in_range(sent, 1, 99999);
@@ -79,7 +75,7 @@ static void readiness_is_not_reported_until_the_manager_has_taken_it(void **stat
 
 /* The process that feeds the watchdog writes this line. So a syslog that reads nothing must
  * not delay it. */
-static void a_direct_line_never_waits(void **state)
+static void a_direct_line_never_waits(void **)
 {
 	struct sockaddr_un a = { .sun_family = AF_UNIX };
 	char dir[] = "/tmp/qarb-test-XXXXXX";
@@ -88,7 +84,6 @@ static void a_direct_line_never_waits(void **state)
 	ssize_t n;
 	int sink = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 
-	(void)state;
 	assert_non_null(mkdtemp(dir));
 	(void)snprintf(a.sun_path, sizeof(a.sun_path), "%s/log", dir);
 	notify_syslog(a.sun_path, "nobody is there");
@@ -119,5 +114,5 @@ int main(void)
 			hang_up),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -17,9 +17,8 @@ static int refusal; /* errno of WDIOC_SETOPTIONS; 0: it disarms */
 int __wrap_ioctl(int fd, unsigned long request, void *argument);
 int __wrap_self_fence_find(const char *name);
 
-int __wrap_ioctl(int fd, unsigned long request, void *argument)
+int __wrap_ioctl(int, unsigned long request, void *argument)
 {
-	(void)fd;
 	if (request == WDIOC_GETSUPPORT)
 		memset(argument, 0, sizeof(struct watchdog_info));
 	if (request == WDIOC_GETTIMEOUT)
@@ -30,9 +29,8 @@ int __wrap_ioctl(int fd, unsigned long request, void *argument)
 	return -1;
 }
 
-int __wrap_self_fence_find(const char *name)
+int __wrap_self_fence_find(const char *)
 {
-	(void)name;
 	return 0;
 }
 
@@ -47,11 +45,10 @@ static uint32_t warned(const char *device)
 	return warnings.count;
 }
 
-static void a_driver_that_does_not_disarm_is_warned_of(void **state)
+static void a_driver_that_does_not_disarm_is_warned_of(void **)
 {
 	char device[BLKDEV_PATH_SIZE];
 
-	(void)state;
 	make_directory("class/watchdog0");
 	make_directory("class/watchdog1");
 	make_directory("dev");
@@ -72,7 +69,7 @@ static void a_driver_that_does_not_disarm_is_warned_of(void **state)
 	assert_int_equal(warned(""), 0);
 }
 
-static void a_disarming_that_the_driver_refuses_is_none(void **state)
+static void a_disarming_that_the_driver_refuses_is_none(void **)
 {
 	static const struct {
 		int refusal;
@@ -88,7 +85,6 @@ static void a_disarming_that_the_driver_refuses_is_none(void **state)
 	char device[BLKDEV_PATH_SIZE];
 	char why[160];
 
-	(void)state;
 	in_root("dev/watchdog1", device);
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		refusal = table[i].refusal;

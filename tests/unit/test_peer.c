@@ -33,7 +33,7 @@ static enum rc connect_map(void)
 
 static enum rc connect_group(void)
 {
-	enum rc rc = cpg_messages_connect(NULL, NULL);
+	enum rc rc = cpg_messages_connect(nullptr, nullptr);
 
 	cpg_messages_close();
 	return rc;
@@ -76,9 +76,8 @@ static void assert_refused(const char *name, enum rc (*connect)(void))
 	mock_server_end(pid);
 }
 
-static void what_another_user_runs_is_not_corosync(void **state)
+static void what_another_user_runs_is_not_corosync(void **)
 {
-	(void)state;
 	assert_refused("votequorum", connect_votes);
 	assert_refused("cmap", connect_map);
 	assert_refused("cmap", ask_for_life);
@@ -87,11 +86,10 @@ static void what_another_user_runs_is_not_corosync(void **state)
 	assert_refused("cmap", ask_for_ring);
 }
 
-static void a_socket_without_a_peer_is_not_trusted(void **state)
+static void a_socket_without_a_peer_is_not_trusted(void **)
 {
 	int ends[2];
 
-	(void)state;
 	assert_false(peer_trusted(-1));
 	ends[0] = socket(AF_UNIX, SOCK_DGRAM, 0);
 	assert_false(peer_trusted(ends[0]));
@@ -127,13 +125,12 @@ static void listen_as_nobody(void)
 }
 
 /* As libqb gives one for each service of a corosync that has `qb_ipc_type: socket`. */
-static void whom_a_datagram_socket_does_not_name_is_asked_for_by_name(void **state)
+static void whom_a_datagram_socket_does_not_name_is_asked_for_by_name(void **)
 {
 	int32_t number = 1;
 	int ends[2];
 	pid_t pid;
 
-	(void)state;
 	mock_server_name = "service";
 	assert_int_equal(socketpair(AF_UNIX, SOCK_DGRAM, 0, ends), 0);
 	assert_int_equal(peer_find("service", &number), RC_NOTFOUND);
@@ -153,7 +150,7 @@ static void whom_a_datagram_socket_does_not_name_is_asked_for_by_name(void **sta
 }
 
 /* The library would wait for its answer forever. */
-static void a_silent_untrusted_listener_blocks_nobody(void **state)
+static void a_silent_untrusted_listener_blocks_nobody(void **)
 {
 	static const struct {
 		const char *name;
@@ -163,7 +160,6 @@ static void a_silent_untrusted_listener_blocks_nobody(void **state)
 		{ "cmap", ask_for_times },	 { "cmap", ask_for_ring }, { "cpg", connect_group },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		pid_t pid;
 		pid_t asker;
@@ -179,13 +175,12 @@ static void a_silent_untrusted_listener_blocks_nobody(void **state)
 }
 
 /* The process of that user has no pid here. */
-static void a_user_in_another_pid_namespace_is_the_same_user(void **state)
+static void a_user_in_another_pid_namespace_is_the_same_user(void **)
 {
 	struct sockaddr_un a = { .sun_family = AF_UNIX, .sun_path = "\0listener" };
 	int here = socket(AF_UNIX, SOCK_STREAM, 0);
 	pid_t asker;
 
-	(void)state;
 	assert_int_equal(bind(here, (struct sockaddr *)&a, sizeof(a)), 0);
 	assert_int_equal(listen(here, 1), 0);
 	asker = fork();
@@ -214,5 +209,5 @@ int main(void)
 
 	if (!ipc_permitted(tests, ARRAY_SIZE(tests)))
 		return 0;
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -26,51 +26,50 @@ static void make_disk(void)
 {
 	assert_true(fixture_file("disk", sizeof(before), path));
 	if (call(disk_main, "disk", "init", "--lab", "--label", "unit", "--config", conf, path,
-		 NULL) != 0)
+		 nullptr) != 0)
 		fail_msg("%s", err);
 }
 
-static void bad_words_and_areas_are_refused_in_one_line(void **state)
+static void bad_words_and_areas_are_refused_in_one_line(void **)
 {
-	(void)state;
 	make_disk();
-	refused(call(disk_main, "disk", "probe", NULL), 2, "one DEVICE is needed");
-	refused(call(disk_main, "disk", "probe", path, "x", NULL), 2, "unexpected argument 'x'");
-	refused(call(disk_main, "disk", "probe", "--seconds", "0", path, NULL), 2, "--seconds");
-	refused(call(disk_main, "disk", "probe", "--seconds", "1s", path, NULL), 2, "--seconds");
-	refused(call(disk_main, "disk", "probe", "--scratch", "5", path, NULL), 2, "--scratch");
-	refused(call(disk_main, "disk", "probe", "--scratch", "4096", path, NULL), 2,
+	refused(call(disk_main, "disk", "probe", nullptr), 2, "one DEVICE is needed");
+	refused(call(disk_main, "disk", "probe", path, "x", nullptr), 2, "unexpected argument 'x'");
+	refused(call(disk_main, "disk", "probe", "--seconds", "0", path, nullptr), 2, "--seconds");
+	refused(call(disk_main, "disk", "probe", "--seconds", "1s", path, nullptr), 2, "--seconds");
+	refused(call(disk_main, "disk", "probe", "--scratch", "5", path, nullptr), 2, "--scratch");
+	refused(call(disk_main, "disk", "probe", "--scratch", "4096", path, nullptr), 2,
 		"--scratch requires --write");
-	refused(call(disk_main, "disk", "probe", "--output-as=xml", path, NULL), 2, "--output-as");
-	refused(call(disk_main, "disk", "probe", "--frob", path, NULL), 2, "--frob");
-	refused(call(disk_main, "disk", "probe", "/dev/nonexistent", NULL), 1, "no such device");
-	refused(call(disk_main, "disk", "probe", "--write", "--scratch", "8192", path, NULL), 4,
+	refused(call(disk_main, "disk", "probe", "--output-as=xml", path, nullptr), 2,
+		"--output-as");
+	refused(call(disk_main, "disk", "probe", "--frob", path, nullptr), 2, "--frob");
+	refused(call(disk_main, "disk", "probe", "/dev/nonexistent", nullptr), 1, "no such device");
+	refused(call(disk_main, "disk", "probe", "--write", "--scratch", "8192", path, nullptr), 4,
 		"within the quorum disk's header and slots");
-	refused(call(disk_main, "disk", "probe", "--write", "--scratch", "528384", path, NULL), 4,
-		"within the quorum disk's header and slots");
-	refused(call(disk_main, "disk", "probe", "--write", "--scratch", "1048576", path, NULL), 1,
-		"the device ends at 1048576");
+	refused(call(disk_main, "disk", "probe", "--write", "--scratch", "528384", path, nullptr),
+		4, "within the quorum disk's header and slots");
+	refused(call(disk_main, "disk", "probe", "--write", "--scratch", "1048576", path, nullptr),
+		1, "the device ends at 1048576");
 	assert_true(fixture_file("disk", sizeof(before), path));
-	refused(call(disk_main, "disk", "probe", "--write", path, NULL), 4, "no quorum disk");
+	refused(call(disk_main, "disk", "probe", "--write", path, nullptr), 4, "no quorum disk");
 	assert_true(fixture_file("disk", 100, path));
-	refused(call(disk_main, "disk", "probe", path, NULL), 1, "too small");
+	refused(call(disk_main, "disk", "probe", path, nullptr), 1, "too small");
 }
 
 /* Such a disk works, but it has no block after the slots. */
-static void the_smallest_disk_can_be_probed_only_by_reading(void **state)
+static void the_smallest_disk_can_be_probed_only_by_reading(void **)
 {
-	(void)state;
 	assert_true(fixture_file("disk", 532480, path));
 	if (call(disk_main, "disk", "init", "--lab", "--label", "unit", "--config", conf, path,
-		 NULL) != 0)
+		 nullptr) != 0)
 		fail_msg("%s", err);
-	refused(call(disk_main, "disk", "probe", "--write", path, NULL), 1,
+	refused(call(disk_main, "disk", "probe", "--write", path, nullptr), 1,
 		"large enough for a quorum disk, but --write needs 536576 bytes");
-	assert_int_equal(call(disk_main, "disk", "probe", "--seconds", "1", path, NULL), 0);
+	assert_int_equal(call(disk_main, "disk", "probe", "--seconds", "1", path, nullptr), 0);
 }
 
 /* A daemon may still use it: a block written back late would be one that was there before. */
-static void slots_after_a_damaged_header_are_no_scratch(void **state)
+static void slots_after_a_damaged_header_are_no_scratch(void **)
 {
 	static const struct {
 		const char *bytes;
@@ -82,33 +81,31 @@ static void slots_after_a_damaged_header_are_no_scratch(void **state)
 		{ "SBD_SBD_", { 0, 4096 }, "sbd device" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		make_disk();
-		if (strstr(table[i].phrase, "sbd") != NULL)
+		if (strstr(table[i].phrase, "sbd") != nullptr)
 			assert_true(fixture_file("disk", sizeof(before), path));
 		for (size_t k = 0; k < 2; k++)
 			assert_true(fixture_put(path, table[i].bytes, strlen(table[i].bytes),
 						table[i].at[k]));
 		refused(call(disk_main, "disk", "probe", "--write", "--scratch", "8192",
-			     "--seconds", "1", path, NULL),
+			     "--seconds", "1", path, nullptr),
 			4, table[i].phrase);
 		assert_int_equal(call(disk_main, "disk", "probe", "--write", "--scratch", "528384",
-				      "--seconds", "1", path, NULL),
+				      "--seconds", "1", path, nullptr),
 				 4);
 		assert_int_equal(call(disk_main, "disk", "probe", "--write", "--scratch", "532480",
-				      "--seconds", "1", path, NULL),
+				      "--seconds", "1", path, nullptr),
 				 0);
 	}
 }
 
 /* Two headers that verify, of two disks; one of a format that is not known. */
-static void slots_of_a_disk_that_is_not_understood_are_no_scratch(void **state)
+static void slots_of_a_disk_that_is_not_understood_are_no_scratch(void **)
 {
 	uint8_t block[2 * HEADWIRE_SIZE];
 	struct disk_header h;
 
-	(void)state;
 	make_disk();
 	read_whole(before);
 	assert_int_equal(headwire_choose(before, &h), RC_OK);
@@ -118,22 +115,21 @@ static void slots_of_a_disk_that_is_not_understood_are_no_scratch(void **state)
 	assert_true(fixture_put(path, before, HEADWIRE_SIZE, 0));
 	assert_true(fixture_put(path, block, HEADWIRE_SIZE, HEADWIRE_SIZE));
 	refused(call(disk_main, "disk", "probe", "--write", "--scratch", "8192", "--seconds", "1",
-		     path, NULL),
+		     path, nullptr),
 		4, "--scratch 8192 is within");
 	for (uint32_t copy = 0; copy < HEADWIRE_COPIES; copy++)
 		fixture_later_header(before + (size_t)copy * HEADWIRE_SIZE, 3, 3);
 	assert_true(fixture_put(path, before, sizeof(block), 0));
 	refused(call(disk_main, "disk", "probe", "--write", "--scratch", "8192", "--seconds", "1",
-		     path, NULL),
+		     path, nullptr),
 		4, "--scratch 8192 is within");
 }
 
-static void reading_changes_no_byte(void **state)
+static void reading_changes_no_byte(void **)
 {
-	(void)state;
 	make_disk();
 	read_whole(before);
-	assert_int_equal(call(disk_main, "disk", "probe", "--seconds", "1", path, NULL), 0);
+	assert_int_equal(call(disk_main, "disk", "probe", "--seconds", "1", path, nullptr), 0);
 	read_whole(after);
 	assert_memory_equal(before, after, sizeof(before));
 	assert_non_null(strstr(out, "writing nothing"));
@@ -145,14 +141,13 @@ static void reading_changes_no_byte(void **state)
 		out, "with the hold_ms of this disk's header (125) a heartbeat may take 93 ms"));
 }
 
-static void writing_keeps_every_byte(void **state)
+static void writing_keeps_every_byte(void **)
 {
-	(void)state;
 	make_disk();
 	assert_true(fixture_put(path, "spare", 5, HEADWIRE_DISK_SIZE));
 	read_whole(before);
 	assert_int_equal(call(disk_main, "disk", "probe", "--seconds", "1", "--write",
-			      "--output-as=json", path, NULL),
+			      "--output-as=json", path, nullptr),
 			 0);
 	read_whole(after);
 	assert_memory_equal(before, after, sizeof(before));
@@ -160,14 +155,13 @@ static void writing_keeps_every_byte(void **state)
 	assert_non_null(strstr(out, "\"advised_dead_ms\": "));
 }
 
-static void a_scratch_block_of_any_device_can_be_given(void **state)
+static void a_scratch_block_of_any_device_can_be_given(void **)
 {
-	(void)state;
 	assert_true(fixture_file("disk", sizeof(before), path));
 	assert_true(fixture_put(path, "spare", 5, 4096));
 	read_whole(before);
 	assert_int_equal(call(disk_main, "disk", "probe", "--seconds", "1", "--write", "--scratch",
-			      "4096", path, NULL),
+			      "4096", path, nullptr),
 			 0);
 	read_whole(after);
 	assert_memory_equal(before, after, sizeof(before));
@@ -175,11 +169,10 @@ static void a_scratch_block_of_any_device_can_be_given(void **state)
 	assert_non_null(strstr(out, "write: "));
 }
 
-static void sums_are_those_of_the_values(void **state)
+static void sums_are_those_of_the_values(void **)
 {
 	struct disk_latency s;
 
-	(void)state;
 	memset(&s, 0, sizeof(s));
 	for (int i = 0; i < 99; i++)
 		disk_probe_add(&s, 124);
@@ -194,11 +187,10 @@ static void sums_are_those_of_the_values(void **state)
 	assert_int_equal(disk_probe_within_us(&s, 1000), UINT64_MAX / 2);
 }
 
-static void dead_ms_leaves_the_beat_its_room(void **state)
+static void dead_ms_leaves_the_beat_its_room(void **)
 {
 	static const uint64_t beat_ms[] = { 1, 50, 93, 94, 100, 300, 1000, 30000 };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(beat_ms); i++) {
 		uint64_t least = times_least_dead_ms(beat_ms[i] * 1000);
 		uint64_t advised = times_advised_dead_ms(beat_ms[i] * 1000);
@@ -212,7 +204,7 @@ static void dead_ms_leaves_the_beat_its_room(void **state)
 }
 
 /* An advised value can be configured. */
-static void no_dead_ms_is_advised_that_is_refused(void **state)
+static void no_dead_ms_is_advised_that_is_refused(void **)
 {
 	static const struct {
 		uint64_t beat_us;
@@ -227,7 +219,6 @@ static void no_dead_ms_is_advised_that_is_refused(void **state)
 		{ UINT64_MAX / 32, "the device is too slow for any dead_ms: " },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		const char *line = disk_probe_advise(table[i].beat_us);
 
@@ -236,7 +227,7 @@ static void no_dead_ms_is_advised_that_is_refused(void **state)
 	}
 }
 
-static void a_witness_is_judged_by_its_line_and_its_storage(void **state)
+static void a_witness_is_judged_by_its_line_and_its_storage(void **)
 {
 	/* The fastest and the slowest request, in ms. No write takes 0 ms. */
 	static const struct {
@@ -254,9 +245,8 @@ static void a_witness_is_judged_by_its_line_and_its_storage(void **state)
 		{ { 1, 2 }, { 601, 610 }, 1210, 153 },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		struct disk_latency reads = { 0 }, writes = { 0 };
+		struct disk_latency reads = {}, writes = {};
 		uint64_t round_trip_ms;
 
 		for (int k = 1; k >= 0; k--) {

@@ -21,11 +21,10 @@ static void assert_code(const char *code)
 	assert_int_equal(strspn(code, "abcdefghijklmnopqrstuvwxyz-"), strlen(code));
 }
 
-static void codes_are_unique_and_every_remedy_is_used(void **state)
+static void codes_are_unique_and_every_remedy_is_used(void **)
 {
 	bool used[REMEDY_COUNT] = { false };
 
-	(void)state;
 	for (size_t i = 0; i < PROBLEM_COUNT; i++) {
 		assert_code(problem_types[i].code);
 		used[problem_types[i].remedy] = true;
@@ -41,12 +40,11 @@ static void codes_are_unique_and_every_remedy_is_used(void **state)
 	}
 }
 
-static void every_row_gives_whole_sentences_and_shows_its_command(void **state)
+static void every_row_gives_whole_sentences_and_shows_its_command(void **)
 {
 	struct health *h = healthy_pair();
 	const struct problem_facts facts = { &h->node[1], 2, 1, "x", "y", .left_ms = 5000 };
 
-	(void)state;
 	for (enum problem_id id = 0; id < PROBLEM_COUNT; id++) {
 		const struct problem *p;
 
@@ -57,7 +55,7 @@ static void every_row_gives_whole_sentences_and_shows_its_command(void **state)
 		assert_null(strpbrk(p->remedy.text, "{}"));
 		assert_null(strstr(p->remedy.text, "troubleshooting"));
 		assert_int_equal(p->remedy.argc != 0,
-				 strstr(p->remedy.type->sentence, "{run}") != NULL);
+				 strstr(p->remedy.type->sentence, "{run}") != nullptr);
 		if (p->remedy.argc != 0)
 			assert_non_null(p->remedy.node);
 		if (strncmp(p->remedy.type->command, "crm_", strlen("crm_")) == 0)
@@ -65,12 +63,11 @@ static void every_row_gives_whole_sentences_and_shows_its_command(void **state)
 	}
 }
 
-static void names_stay_text(void **state)
+static void names_stay_text(void **)
 {
 	struct health *h = healthy_pair();
 	const struct problem *p;
 
-	(void)state;
 	(void)snprintf(shown.status.disk[0].device, IPCWIRE_DEVICE_SIZE, "/dev/{node} $(a);'%%s");
 	PROBLEM_RAISE(h, ARBITER_EMPTIED, .arbiters = 1);
 	p = h->problems[0];
@@ -81,7 +78,7 @@ static void names_stay_text(void **state)
 		"run 'qarbctl arbiter replace w1 /dev/\\{node\\}\\ \\$\\(a\\)\\;\\'%s'");
 }
 
-static void the_host_of_an_arbiter_is_named_and_a_refusal_is_said_once(void **state)
+static void the_host_of_an_arbiter_is_named_and_a_refusal_is_said_once(void **)
 {
 	static const struct {
 		const char *device, *text;
@@ -95,7 +92,6 @@ static void the_host_of_an_arbiter_is_named_and_a_refusal_is_said_once(void **st
 	struct health *h = healthy_pair();
 	const struct problem_facts facts = { .arbiters = 1, .detail = "connection refused" };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		(void)snprintf(shown.status.disk[0].device, IPCWIRE_DEVICE_SIZE, "%s",
 			       cases[i].device);
@@ -106,11 +102,10 @@ static void the_host_of_an_arbiter_is_named_and_a_refusal_is_said_once(void **st
 	}
 }
 
-static void a_full_list_keeps_the_most_urgent(void **state)
+static void a_full_list_keeps_the_most_urgent(void **)
 {
 	struct health *h = healthy_pair();
 
-	(void)state;
 	for (uint32_t i = 0; i < PROBLEMS_MAX + 5; i++)
 		PROBLEM_RAISE(h, NOT_FIT, .node = &h->node[1]);
 	PROBLEM_RAISE(h, POISONED, 0);

@@ -23,43 +23,40 @@ static bool ignored(int number)
 {
 	struct sigaction now;
 
-	assert_int_equal(sigaction(number, NULL, &now), 0);
+	assert_int_equal(sigaction(number, nullptr, &now), 0);
 	return now.sa_handler == SIG_IGN;
 }
 
-static void on_signal(int number)
+static void on_signal(int)
 {
-	(void)number;
 }
 
-static void what_the_starting_program_ignored_or_blocked_is_undone(void **state)
+static void what_the_starting_program_ignored_or_blocked_is_undone(void **)
 {
 	static const int numbers[] = { SIGCHLD, SIGTERM, SIGINT, SIGPIPE, SIGUSR1, SIGALRM };
 	struct sigaction now;
 	sigset_t blocked;
 
-	(void)state;
 	(void)sigemptyset(&blocked);
 	for (size_t i = 0; i < ARRAY_SIZE(numbers); i++) {
 		(void)signal(numbers[i], SIG_IGN);
 		(void)sigaddset(&blocked, numbers[i]);
 	}
 	(void)signal(SIGUSR2, on_signal);
-	assert_int_equal(sigprocmask(SIG_BLOCK, &blocked, NULL), 0);
+	assert_int_equal(sigprocmask(SIG_BLOCK, &blocked, nullptr), 0);
 	proc_default_signals();
-	assert_int_equal(sigprocmask(SIG_BLOCK, NULL, &blocked), 0);
+	assert_int_equal(sigprocmask(SIG_BLOCK, nullptr, &blocked), 0);
 	for (size_t i = 0; i < ARRAY_SIZE(numbers); i++) {
 		assert_false(ignored(numbers[i]));
 		assert_int_equal(sigismember(&blocked, numbers[i]), 0);
 	}
-	assert_int_equal(sigaction(SIGUSR2, NULL, &now), 0);
+	assert_int_equal(sigaction(SIGUSR2, nullptr, &now), 0);
 	assert_ptr_equal(now.sa_handler, on_signal);
 	(void)signal(SIGUSR2, SIG_DFL);
 }
 
-static void a_hangup_that_nohup_has_ignored_stays_so(void **state)
+static void a_hangup_that_nohup_has_ignored_stays_so(void **)
 {
-	(void)state;
 	(void)signal(SIGHUP, SIG_IGN);
 	proc_default_signals();
 	assert_true(ignored(SIGHUP));
@@ -79,14 +76,14 @@ static unsigned locked(const char *library, unsigned *others)
 
 	assert_non_null(f);
 	*others = 0;
-	while (fgets(line, sizeof(line), f) != NULL) {
+	while (fgets(line, sizeof(line), f) != nullptr) {
 		if (sscanf(line, "%*x-%*x %7s", rights) == 1)
-			wanted = rights[0] == 'r' && strstr(line, library) != NULL;
+			wanted = rights[0] == 'r' && strstr(line, library) != nullptr;
 		(void)!sscanf(line, "Size: %lu", &size);
 		(void)!sscanf(line, "Rss: %lu", &resident);
 		if (!wanted || strncmp(line, "VmFlags:", 8) != 0)
 			continue;
-		if (strstr(line, " lo") != NULL && resident == size)
+		if (strstr(line, " lo") != nullptr && resident == size)
 			count++;
 		else
 			++*others;
@@ -104,12 +101,11 @@ static void expect_locked(const char *library, bool all)
 		fail_msg("%s: %u mappings are locked, and %u are not", library, count, others);
 }
 
-static void all_libraries_are_locked_but_no_huge_table(void **state)
+static void all_libraries_are_locked_but_no_huge_table(void **)
 {
 	enum { TABLE_SIZE = 30 * 1024 * 1024 };
 	int fd;
 
-	(void)state;
 #ifdef __SANITIZE_ADDRESS__
 	skip_because("nothing is locked under the sanitizer");
 #endif
@@ -121,7 +117,7 @@ static void all_libraries_are_locked_but_no_huge_table(void **state)
 	assert_int_equal(munlockall(), 0);
 	fd = memfd_create("table", MFD_CLOEXEC);
 	assert_int_equal(ftruncate(fd, TABLE_SIZE), 0);
-	assert_true(mmap(NULL, TABLE_SIZE, PROT_READ, MAP_PRIVATE, fd, 0) != MAP_FAILED);
+	assert_true(mmap(nullptr, TABLE_SIZE, PROT_READ, MAP_PRIVATE, fd, 0) != MAP_FAILED);
 	proc_lock_mappings();
 	expect_locked("/test_proc", true);
 	expect_locked("/libnbd.", true);
@@ -139,12 +135,11 @@ static uint32_t priority_for(enum scheduler scheduler, uint32_t priority)
 	return proc_priority(&config);
 }
 
-static void a_single_processor_changes_only_the_default_priority(void **state)
+static void a_single_processor_changes_only_the_default_priority(void **)
 {
 	uint32_t not_given = config_keys[KEY_priority].fallback;
 	cpu_set_t all, one;
 
-	(void)state;
 	assert_int_equal(sched_getaffinity(0, sizeof(all), &all), 0);
 	if (CPU_COUNT(&all) > 1)
 		assert_int_equal(priority_for(SCHEDULER_RR, not_given), 1);
@@ -173,7 +168,7 @@ int __wrap_sched_setscheduler(pid_t pid, int policy, const struct sched_param *p
 	return 0;
 }
 
-static void a_refused_priority_gives_way_to_the_lowest(void **state)
+static void a_refused_priority_gives_way_to_the_lowest(void **)
 {
 	static const struct {
 		int allowed, in_force;
@@ -181,7 +176,6 @@ static void a_refused_priority_gives_way_to_the_lowest(void **state)
 	} cases[] = { { 99, 99, false }, { 50, 1, true }, { 0, 0, true } };
 	static const struct config config = { .scheduler = SCHEDULER_RR, .priority = 99 };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		_Atomic uint32_t warned = 0;
 
@@ -203,5 +197,5 @@ int main(void)
 		cmocka_unit_test(a_refused_priority_gives_way_to_the_lowest),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -4,7 +4,7 @@
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/timing/timing.h"
 
-#define timing(...) call(timing_main, "timing", "-c", conf, __VA_ARGS__, NULL)
+#define timing(...) call(timing_main, "timing", "-c", conf, __VA_ARGS__, nullptr)
 #define NODE(id) " node {\n  nodeid: " #id "\n }\n"
 #define PAIR "nodelist {\n" NODE(1) NODE(2) "}\n"
 #define CLUSTER(totem, qarb)                                                                       \
@@ -15,7 +15,7 @@
 
 static void prints(const char *phrase)
 {
-	if (strstr(out, phrase) == NULL)
+	if (strstr(out, phrase) == nullptr)
 		fail_msg("no '%s' in:\n%s%s", phrase, out, err);
 }
 
@@ -25,13 +25,13 @@ static unsigned long shown(const char *name)
 	const char *start = text_make("\n  %-14s", name), *line = strstr(out, start);
 
 	prints(start);
-	return line != NULL ? strtoul(line + strlen(start), NULL, 10) : 0;
+	return line != nullptr ? strtoul(line + strlen(start), nullptr, 10) : 0;
 }
 
 /* Measured on two nodes with corosync 3.1.7 and knet: the slowest failover, and the longest cut and
  * pause that caused no split. The row with end_consensus is from a prototype. Corosync's timers
  * predict a failover only to about 0.1 s. */
-static void no_promise_exceeds_what_was_measured(void **state)
+static void no_promise_exceeds_what_was_measured(void **)
 {
 	static const struct {
 		uint32_t token, consensus, dead;
@@ -46,7 +46,6 @@ static void no_promise_exceeds_what_was_measured(void **state)
 		{ 1000, 20000, 1500, true, 3700, 19000, 3200 },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		struct policy p = { .token_ms = table[i].token,
 				    .consensus_ms = table[i].consensus,
@@ -65,7 +64,7 @@ static void no_promise_exceeds_what_was_measured(void **state)
 	}
 }
 
-static void each_profile_says_what_it_gives(void **state)
+static void each_profile_says_what_it_gives(void **)
 {
 	static const struct {
 		const char *name;
@@ -80,7 +79,6 @@ static void each_profile_says_what_it_gives(void **state)
 	static const char *const files[] = { "totem {\n token: 5000\n consensus: 600\n}\n" PAIR,
 					     CLUSTER("", ""), PATIENT("") };
 
-	(void)state;
 	for (size_t n = 0; n < ARRAY_SIZE(table) * ARRAY_SIZE(files); n++) {
 		size_t i = n % ARRAY_SIZE(table);
 
@@ -91,14 +89,13 @@ static void each_profile_says_what_it_gives(void **state)
 		assert_int_equal(shown("link cut"), table[i].cut);
 		assert_int_equal(shown("node pause"), table[i].pause);
 		assert_int_equal(shown("arbiter pause"), table[i].outage);
-		assert_int_equal(strstr(out, "transition-delay") != NULL, table[i].offers);
+		assert_int_equal(strstr(out, "transition-delay") != nullptr, table[i].offers);
 		assert_null(strstr(out, "warning"));
 	}
 }
 
-static void a_suggestion_has_all_keys_to_write_and_to_remove(void **state)
+static void a_suggestion_has_all_keys_to_write_and_to_remove(void **)
 {
-	(void)state;
 	write_conf(CLUSTER("", ""));
 	assert_int_equal(timing("--profile=fast-patient"), 0);
 	prints("totem {\n  token: 1000\n  consensus: 20000\n}\n");
@@ -112,9 +109,8 @@ static void a_suggestion_has_all_keys_to_write_and_to_remove(void **state)
 	assert_null(strstr(out, "slower"));
 }
 
-static void the_present_configuration_has_the_same_lines(void **state)
+static void the_present_configuration_has_the_same_lines(void **)
 {
-	(void)state;
 	write_conf(PATIENT(""));
 	assert_int_equal(timing("-o", "text"), 0);
 	assert_int_equal(shown("failover"), 4031);
@@ -133,9 +129,8 @@ static void the_present_configuration_has_the_same_lines(void **state)
 	assert_int_equal(shown("arbiter pause"), 1500);
 }
 
-static void with_end_consensus_dead_ms_and_the_consensus_stay(void **state)
+static void with_end_consensus_dead_ms_and_the_consensus_stay(void **)
 {
-	(void)state;
 	write_conf(PATIENT(""));
 	assert_int_equal(timing("--suggest"), 0);
 	assert_int_equal(shown("dead_ms"), 1500);
@@ -148,9 +143,8 @@ static void with_end_consensus_dead_ms_and_the_consensus_stay(void **state)
 	assert_null(strstr(out, "warning"));
 }
 
-static void a_long_consensus_without_end_consensus_is_reported(void **state)
+static void a_long_consensus_without_end_consensus_is_reported(void **)
 {
-	(void)state;
 	write_conf(CLUSTER(" token: 1000\n consensus: 20000\n", ""));
 	assert_int_equal(timing("-o", "text"), 0);
 	prints("warning: totem.consensus = 20000: ");
@@ -161,11 +155,10 @@ static void a_long_consensus_without_end_consensus_is_reported(void **state)
 	"quorum {\n provider: corosync_votequorum\n device {\n  model: net\n"                      \
 	"  votes: 1\n  net {\n   host: third\n  }\n" device " }\n}\n"
 
-static void a_qnetd_has_times_of_its_own(void **state)
+static void a_qnetd_has_times_of_its_own(void **)
 {
-	(void)state;
 	write_conf(QNETD_PAIR("", ""));
-	assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 0);
+	assert_int_equal(call(timing_main, "timing", "-c", conf, nullptr), 0);
 	assert_int_equal(shown("failover"), 6600);
 	assert_int_equal(shown("head start"), 2000);
 	assert_int_equal(shown("lone start"), 41070);
@@ -179,14 +172,13 @@ static void a_qnetd_has_times_of_its_own(void **state)
 	refused(timing("--profile=fast-patient"), COMMAND_UNSAFE, "qarbctl setup witness:");
 }
 
-static void mistakes_are_refused(void **state)
+static void mistakes_are_refused(void **)
 {
-	(void)state;
 	write_conf(CLUSTER("", ""));
 	refused(timing("--profile=patient"), COMMAND_USAGE, "default|fast|fast-patient|cloud");
 	refused(timing("--profile="), COMMAND_USAGE, "must be one of");
 	refused(timing("--profile=fast-patient", "--token=30000"), COMMAND_UNSAFE, "too short");
-	refused(call(setup_main, "setup", "--profile=fast", "--undo", NULL), COMMAND_USAGE,
+	refused(call(setup_main, "setup", "--profile=fast", "--undo", nullptr), COMMAND_USAGE,
 		"--undo takes no --profile");
 	write_conf(PATIENT(""));
 	refused(timing("--token=30000"), COMMAND_UNSAFE, "too short");
@@ -195,7 +187,7 @@ static void mistakes_are_refused(void **state)
 	assert_int_equal(timing("--profile=fast"), 0);
 }
 
-static void a_node_without_peer_and_arbiter_is_promised_only_what_it_gets(void **state)
+static void a_node_without_peer_and_arbiter_is_promised_only_what_it_gets(void **)
 {
 	static const struct {
 		const char *file;
@@ -208,7 +200,6 @@ static void a_node_without_peer_and_arbiter_is_promised_only_what_it_gets(void *
 		{ PATIENT(""), 0 },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		write_conf(rows[i].file);
 		assert_int_equal(timing("-o", "text"), 0);

@@ -23,7 +23,7 @@ bool __wrap_notify_watchdog(uint32_t timeout_ms)
 	return !manager_is_busy;
 }
 
-static void the_timeout_lies_between_a_pause_and_a_loss(void **state)
+static void the_timeout_lies_between_a_pause_and_a_loss(void **)
 {
 	static const struct {
 		struct policy policy;
@@ -38,17 +38,15 @@ static void the_timeout_lies_between_a_pause_and_a_loss(void **state)
 		{ { .dead_ms = 22500, .timeout_ms = 11250 }, 0, 45000 },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++)
 		assert_int_equal(pulse_timeout_ms(&table[i].policy, table[i].hardware_ms),
 				 table[i].timeout_ms);
 }
 
-static void a_new_timeout_is_sent_at_once_and_until_it_is_taken(void **state)
+static void a_new_timeout_is_sent_at_once_and_until_it_is_taken(void **)
 {
-	struct pulse p = { 0 };
+	struct pulse p = {};
 
-	(void)state;
 	assert_int_equal(pulse_send(&p, 5000, 100), 1100);
 	assert_int_equal(pulse_send(&p, 5000, 200), 1100);
 	manager_is_busy = true;
@@ -67,11 +65,10 @@ static bool voter_feeds(void)
 	return atomic_load(fed) != 0;
 }
 
-static void the_voter_feeds_only_while_a_restart_would_cost_quorum(void **state)
+static void the_voter_feeds_only_while_a_restart_would_cost_quorum(void **)
 {
 	static struct config config;
 
-	(void)state;
 	wait_connected();
 	publish(1, ANSWER_YES, 8, 60000);
 	wait_polls(true, 1);
@@ -99,6 +96,7 @@ int main(void)
 		STEPPED_TEST(the_voter_feeds_only_while_a_restart_would_cost_quorum),
 	};
 
-	fed = mmap(NULL, sizeof(*fed), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	fed = mmap(nullptr, sizeof(*fed), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1,
+		   0);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

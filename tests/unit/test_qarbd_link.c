@@ -22,16 +22,14 @@ static enum rc connect_served_by(void (*other)(void))
 }
 
 /* Another user's answers could name nodes to be fenced. */
-static void what_another_user_runs_under_the_name_is_not_qarbd(void **state)
+static void what_another_user_runs_under_the_name_is_not_qarbd(void **)
 {
-	(void)state;
 	assert_int_equal(connect_served_by(mock_server_serve_as_nobody), RC_REFUSED);
 	assert_int_equal(connect_served_by(mock_server_serve), RC_OK);
 }
 
-static void a_qarbd_that_stands_still_is_not_waited_for(void **state)
+static void a_qarbd_that_stands_still_is_not_waited_for(void **)
 {
-	(void)state;
 	assert_int_equal(connect_served_by(mock_server_stand_still), RC_AGAIN);
 }
 
@@ -44,5 +42,5 @@ int main(void)
 
 	if (!ipc_permitted(tests, ARRAY_SIZE(tests)))
 		return 0;
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -17,7 +17,7 @@
 
 static struct qdevice_options o;
 
-static void wrong_options_are_named(void **state)
+static void wrong_options_are_named(void **)
 {
 	static const char *const rows[][2] = {
 		{ SET "-S", "needs an argument" },
@@ -28,17 +28,16 @@ static void wrong_options_are_named(void **state)
 	};
 	char text[512];
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		const char *fault = qdevice_options_parse(rows[i][0], &o);
 
-		assert_true(fault != NULL && strstr(fault, rows[i][1]) != NULL);
+		assert_true(fault != nullptr && strstr(fault, rows[i][1]) != nullptr);
 	}
 	(void)snprintf(text, sizeof(text), SET "-S net_nss_db_dir=%0256d", 0);
 	assert_non_null(qdevice_options_parse(text, &o));
 }
 
-static void the_directory_is_found_however_it_is_written(void **state)
+static void the_directory_is_found_however_it_is_written(void **)
 {
 	static const char *const rows[][2] = {
 		{ "", USUAL },
@@ -58,7 +57,6 @@ static void the_directory_is_found_however_it_is_written(void **state)
 		{ SET "\"-S net_nss_db_dir=/a\\ b\"", "/a b" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		assert_null(qdevice_options_parse(rows[i][0], &o));
 		assert_string_equal(o.nssdb_dir, rows[i][1]);
@@ -72,5 +70,5 @@ int main(void)
 		cmocka_unit_test(the_directory_is_found_however_it_is_written),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

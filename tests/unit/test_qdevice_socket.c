@@ -27,11 +27,10 @@ static struct shm *shm;
 static pid_t child;
 static char text[4096];
 
-static int start(void **state)
+static int start(void **)
 {
 	const struct members both = { .count = 2, .node_id = { 1, 2 } };
 
-	(void)state;
 	assert_non_null(mkdtemp(strcpy(dir, "/tmp/qarb-qdevice-XXXXXX")));
 	(void)snprintf(address.sun_path, sizeof(address.sun_path), "%s/" QDEVICE_SOCKET, dir);
 	(void)snprintf(lock_path, sizeof(lock_path), "%s/" QDEVICE_LOCK, dir);
@@ -59,7 +58,7 @@ static int start(void **state)
 static void end_child(void)
 {
 	(void)kill(child, SIGKILL);
-	(void)waitpid(child, NULL, 0);
+	(void)waitpid(child, nullptr, 0);
 	child = 0;
 }
 
@@ -70,9 +69,8 @@ static void remove_directory(void)
 	(void)rmdir(dir);
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	if (child > 0)
 		end_child();
 	remove_directory();
@@ -100,7 +98,7 @@ static void serve(bool decider_answers)
 
 		if (decider_answers)
 			(void)qb_loop_poll_add(loop, QB_LOOP_MED, shm->wake_fd[PROC_DECIDER],
-					       POLLIN, NULL, on_wake);
+					       POLLIN, nullptr, on_wake);
 		qdevice_socket_open(shm, loop, dir);
 		qb_loop_run(loop);
 		_exit(0);
@@ -139,12 +137,11 @@ static bool prints(const char *line)
 
 	qdevice_text_print(out, &facts, true);
 	(void)fclose(out);
-	return strstr(text, line) != NULL;
+	return strstr(text, line) != nullptr;
 }
 
-static void the_tool_gets_the_lines_of_corosync_qdevice(void **state)
+static void the_tool_gets_the_lines_of_corosync_qdevice(void **)
 {
-	(void)state;
 	serve(true);
 	assert_string_equal(ask("status \n"),
 			    "OK\nQdevice information\n-------------------\nModel:\t\t\tNet\n"
@@ -162,9 +159,8 @@ static void the_tool_gets_the_lines_of_corosync_qdevice(void **state)
 	assert_non_null(strstr(text, "\nTLS active:\t\tNo\n"));
 }
 
-static void the_state_follows_the_majority_of_the_arbiters(void **state)
+static void the_state_follows_the_majority_of_the_arbiters(void **)
 {
-	(void)state;
 	facts.polled_ms = 1;
 	facts.polled_yes = true;
 	assert_true(prints(" (cast vote)\n"));
@@ -183,11 +179,10 @@ static void the_state_follows_the_majority_of_the_arbiters(void **state)
 	assert_true(prints("QNetd host:\t\twitness:third/lab\n"));
 }
 
-static void other_commands_and_silent_clients_do_no_harm(void **state)
+static void other_commands_and_silent_clients_do_no_harm(void **)
 {
 	int silent;
 
-	(void)state;
 	serve(true);
 	silent = connect_within(10000);
 	assert_memory_equal(ask("shutdown \n"), "Error\n", 6);
@@ -197,24 +192,22 @@ static void other_commands_and_silent_clients_do_no_harm(void **state)
 	(void)close(silent);
 }
 
-static void a_decider_that_hangs_is_an_error(void **state)
+static void a_decider_that_hangs_is_an_error(void **)
 {
-	(void)state;
 	serve(false);
 	assert_non_null(strstr(ask("status\n"), "Error\nthe deciding process"));
 }
 
-static void the_socket_of_another_program_stays_until_that_ends(void **state)
+static void the_socket_of_another_program_stays_until_that_ends(void **)
 {
 	int other = socket(AF_UNIX, SOCK_STREAM, 0);
 
-	(void)state;
 	assert_int_equal(bind(other, (struct sockaddr *)&address, sizeof(address)), 0);
 	assert_int_equal(listen(other, 5), 0);
 	serve(true);
-	(void)close(accept(other, NULL, NULL)); /* the service has looked */
+	(void)close(accept(other, nullptr, nullptr)); /* the service has looked */
 	(void)close(connect_within(0));
-	(void)close(accept(other, NULL, NULL));
+	(void)close(accept(other, nullptr, nullptr));
 	/* The service has inherited the descriptor. */
 	(void)shutdown(other, SHUT_RDWR);
 	(void)close(other);
@@ -244,9 +237,8 @@ static bool another_process_locks(void)
 	return locked;
 }
 
-static void only_one_of_the_two_programs_has_the_lock(void **state)
+static void only_one_of_the_two_programs_has_the_lock(void **)
 {
-	(void)state;
 	assert_false(qdevice_is_locked(dir));
 	assert_true(another_process_locks());
 	assert_true(qdevice_is_locked(dir));
@@ -275,5 +267,5 @@ int main(void)
 		TEST(only_one_of_the_two_programs_has_the_lock),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -76,17 +76,15 @@ static void close_both(void)
 
 /* ---- the connection ---- */
 
-static void the_server_shows_that_it_is_new_enough(void **state)
+static void the_server_shows_that_it_is_new_enough(void **)
 {
-	(void)state;
 	new_cluster();
 	assert_true(client_open(&one, 1).knows_keep_active_partition);
 	client_close(&one);
 }
 
-static void a_node_has_at_most_one_connection(void **state)
+static void a_node_has_at_most_one_connection(void **)
 {
-	(void)state;
 	new_cluster();
 	start_alone(&one, 1, QNET_PASS);
 	assert_int_equal(client_open(&two, 1).error, QNET_ERROR_SAME_NODE_ID);
@@ -95,9 +93,8 @@ static void a_node_has_at_most_one_connection(void **state)
 }
 
 /* So beside a stock client with lms, a client with ffsplit gets no vote. */
-static void the_second_node_needs_the_settings_of_the_first(void **state)
+static void the_second_node_needs_the_settings_of_the_first(void **)
 {
-	(void)state;
 	new_cluster();
 	qnetd.init.init.algorithm = QNET_LMS;
 	assert_int_equal(client_open(&one, 1).error, QNET_NO_ERROR);
@@ -110,9 +107,8 @@ static void the_second_node_needs_the_settings_of_the_first(void **state)
 	close_both();
 }
 
-static void the_shortest_heartbeat_is_one_second(void **state)
+static void the_shortest_heartbeat_is_one_second(void **)
 {
-	(void)state;
 	new_cluster();
 	qnetd.init.init.heartbeat_ms = 999;
 	assert_int_equal(client_open(&one, 1).error, QNET_ERROR_HEARTBEAT);
@@ -121,11 +117,10 @@ static void the_shortest_heartbeat_is_one_second(void **state)
 	close_both();
 }
 
-static void a_silent_node_is_dropped_and_loses_its_vote_without_a_nack(void **state)
+static void a_silent_node_is_dropped_and_loses_its_vote_without_a_nack(void **)
 {
 	struct qnet_reply reply;
 
-	(void)state;
 	new_cluster();
 	start_alone(&two, 2, QNET_FAIL);
 	qnetd.init.init.heartbeat_ms = 3000;
@@ -138,12 +133,11 @@ static void a_silent_node_is_dropped_and_loses_its_vote_without_a_nack(void **st
 	close_both();
 }
 
-static void a_connection_can_change_its_heartbeat(void **state)
+static void a_connection_can_change_its_heartbeat(void **)
 {
 	struct qnet_request option = { .type = QNET_SET_OPTION, .heartbeat_ms = 999 };
 	struct qnet_reply reply;
 
-	(void)state;
 	new_cluster();
 	qnetd.init.init.heartbeat_ms = 1000;
 	start_alone(&one, 1, QNET_PASS);
@@ -163,9 +157,8 @@ static void a_connection_can_change_its_heartbeat(void **state)
 
 /* ---- decisions ---- */
 
-static void a_vote_names_the_ring_that_the_node_has_reported(void **state)
+static void a_vote_names_the_ring_that_the_node_has_reported(void **)
 {
-	(void)state;
 	new_cluster();
 	start_together();
 	assert_int_equal(two.last_vote.ring.node_id, 1);
@@ -178,9 +171,8 @@ static void a_vote_names_the_ring_that_the_node_has_reported(void **state)
 	close_both();
 }
 
-static void nothing_is_decided_while_a_node_reports_the_old_ring(void **state)
+static void nothing_is_decided_while_a_node_reports_the_old_ring(void **)
 {
-	(void)state;
 	new_cluster();
 	start_together();
 	report_alone(&one, QNET_PASS);
@@ -190,9 +182,8 @@ static void nothing_is_decided_while_a_node_reports_the_old_ring(void **state)
 }
 
 /* So a node that has connected must send its lists at once, or it blocks its peer. */
-static void nothing_is_decided_while_a_node_has_sent_no_list(void **state)
+static void nothing_is_decided_while_a_node_has_sent_no_list(void **)
 {
-	(void)state;
 	new_cluster();
 	assert_int_equal(client_open(&two, 2).error, QNET_NO_ERROR);
 	client_join(&one, 1);
@@ -203,9 +194,8 @@ static void nothing_is_decided_while_a_node_has_sent_no_list(void **state)
 }
 
 /* The echoes in assert_votes() also show that an echo says nothing about the vote. */
-static void the_winner_gets_its_ack_only_when_the_loser_has_confirmed(void **state)
+static void the_winner_gets_its_ack_only_when_the_loser_has_confirmed(void **)
 {
-	(void)state;
 	new_cluster();
 	start_and_split(QNET_PASS, QNET_FAIL);
 	assert_votes(&one, "");
@@ -214,9 +204,8 @@ static void the_winner_gets_its_ack_only_when_the_loser_has_confirmed(void **sta
 }
 
 /* So an ACK alone does not show that the loser has stopped. */
-static void the_winner_also_gets_its_ack_when_the_loser_has_gone(void **state)
+static void the_winner_also_gets_its_ack_when_the_loser_has_gone(void **)
 {
-	(void)state;
 	new_cluster();
 	start_and_split(QNET_PASS, QNET_FAIL);
 	assert_ack_after_close(&one, &two);
@@ -224,9 +213,8 @@ static void the_winner_also_gets_its_ack_when_the_loser_has_gone(void **state)
 }
 
 /* The survivor learns in this way from when on its peer's echoes are no longer answered. */
-static void the_ack_for_a_common_ring_is_repeated_when_the_peer_has_gone(void **state)
+static void the_ack_for_a_common_ring_is_repeated_when_the_peer_has_gone(void **)
 {
-	(void)state;
 	new_cluster();
 	start_together();
 	assert_ack_after_close(&one, &two);
@@ -234,9 +222,8 @@ static void the_ack_for_a_common_ring_is_repeated_when_the_peer_has_gone(void **
 	client_close(&one);
 }
 
-static void a_repeated_list_of_the_loser_repeats_both_votes(void **state)
+static void a_repeated_list_of_the_loser_repeats_both_votes(void **)
 {
-	(void)state;
 	new_cluster();
 	start_and_split(QNET_PASS, QNET_FAIL);
 	assert_wins(&one, &two);
@@ -247,9 +234,8 @@ static void a_repeated_list_of_the_loser_repeats_both_votes(void **state)
 }
 
 /* So a second ACK shows that the peer has stopped only if a node stops before it connects. */
-static void the_ack_is_also_repeated_when_another_connection_of_the_peer_ends(void **state)
+static void the_ack_is_also_repeated_when_another_connection_of_the_peer_ends(void **)
 {
-	(void)state;
 	new_cluster();
 	start_together();
 	assert_ack_after_close(&one, &two);
@@ -261,9 +247,8 @@ static void the_ack_is_also_repeated_when_another_connection_of_the_peer_ends(vo
 }
 
 /* If the winner confirms an earlier vote late, the server can forget to send its ACK. */
-static void a_repeated_list_of_the_winner_brings_a_lost_ack(void **state)
+static void a_repeated_list_of_the_winner_brings_a_lost_ack(void **)
 {
-	(void)state;
 	new_cluster();
 	meet();
 	report_alone(&one, QNET_PASS);
@@ -280,7 +265,7 @@ static void a_repeated_list_of_the_winner_brings_a_lost_ack(void **state)
 
 /* ---- who wins ---- */
 
-static void heuristics_rank_before_the_tie_breaker(void **state)
+static void heuristics_rank_before_the_tie_breaker(void **)
 {
 	static const struct {
 		enum tie_breaker tie_breaker;
@@ -300,7 +285,6 @@ static void heuristics_rank_before_the_tie_breaker(void **state)
 		{ TIE_LOWEST, QNET_FAIL, QNET_NO_HEURISTICS, 2 },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		new_cluster();
 		qnetd.init.init.tie_breaker = table[i].tie_breaker;
@@ -323,9 +307,8 @@ static void keep_active_partition(struct client *c)
 }
 
 /* The stock client sets this option by default. */
-static void a_lone_holder_keeps_the_vote_only_if_both_nodes_ask_for_that(void **state)
+static void a_lone_holder_keeps_the_vote_only_if_both_nodes_ask_for_that(void **)
 {
-	(void)state;
 	for (int askers = 1; askers <= 2; askers++) {
 		new_cluster();
 		start_alone(&two, 2, QNET_NO_HEURISTICS);
@@ -343,9 +326,8 @@ static void a_lone_holder_keeps_the_vote_only_if_both_nodes_ask_for_that(void **
 }
 
 /* So the server's ACK is no lease: the former holder may still be voting. */
-static void a_holder_without_a_connection_is_forgotten_at_once(void **state)
+static void a_holder_without_a_connection_is_forgotten_at_once(void **)
 {
-	(void)state;
 	new_cluster();
 	start_alone(&one, 1, QNET_PASS);
 	keep_active_partition(&one);
@@ -357,9 +339,8 @@ static void a_holder_without_a_connection_is_forgotten_at_once(void **state)
 	client_close(&two);
 }
 
-static void a_list_that_names_the_peer_waits_only_while_the_peer_is_connected(void **state)
+static void a_list_that_names_the_peer_waits_only_while_the_peer_is_connected(void **)
 {
-	(void)state;
 	new_cluster();
 	start_together();
 	client_report(&one, (struct members){ 2, { 1, 2 } }, LONE_RING, QNET_FAIL);

@@ -14,7 +14,7 @@
 
 #include "arbiter/qnetd/qnetd.h"
 
-static void what_was_read_is_acknowledged_at_once(void **state)
+static void what_was_read_is_acknowledged_at_once(void **)
 {
 	static struct qnetd q;
 	struct sockaddr_in a = { .sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK) };
@@ -23,13 +23,12 @@ static void what_was_read_is_acknowledged_at_once(void **state)
 	struct qnet_reply reply;
 	int server, quick = 0;
 
-	(void)state;
 	assert_int_equal(bind(listener, (struct sockaddr *)&a, size), 0);
 	assert_int_equal(listen(listener, 1), 0);
 	assert_int_equal(getsockname(listener, (struct sockaddr *)&a, &size), 0);
 	q.fd = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
 	(void)connect(q.fd, (struct sockaddr *)&a, size);
-	server = accept(listener, NULL, NULL);
+	server = accept(listener, nullptr, nullptr);
 	assert_int_equal(write(server, "", 1), 1);
 	assert_int_equal(poll(&(struct pollfd){ .fd = q.fd, .events = POLLIN }, 1, 5000), 1);
 	/* The kernel does this by itself when requests and replies alternate. */
@@ -49,5 +48,5 @@ int main(void)
 		cmocka_unit_test(what_was_read_is_acknowledged_at_once),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

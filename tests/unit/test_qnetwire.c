@@ -33,7 +33,7 @@ static enum rc decode(size_t size)
 	return qnetwire_decode(message, size, &reply, &used);
 }
 
-static void a_malformed_reply_is_refused(void **state)
+static void a_malformed_reply_is_refused(void **)
 {
 	static const struct {
 		const char *options;
@@ -53,17 +53,15 @@ static void a_malformed_reply_is_refused(void **state)
 		{ BYTES(NUMBER RING VOTE("\1") "\0\5\0\1\1") },	 /* half a number in a list */
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++)
 		if (decode(frame(QNET_VOTE, table[i].options, table[i].size)) != RC_BADVALUE)
 			fail_msg("row %zu is accepted", i);
 }
 
-static void another_service_is_recognised_by_the_header(void **state)
+static void another_service_is_recognised_by_the_header(void **)
 {
 	static const char *const greetings[] = { "SSH-2.0", "HTTP/1.1", "NBDMAGIC" };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(greetings); i++) {
 		memcpy(message, greetings[i], QNETWIRE_HEADER_SIZE);
 		assert_int_equal(decode(QNETWIRE_HEADER_SIZE), RC_BADMAGIC);
@@ -71,12 +69,11 @@ static void another_service_is_recognised_by_the_header(void **state)
 	assert_int_equal(decode(frame(QNET_ECHO, BYTES(NUMBER))), RC_BADMAGIC);
 }
 
-static void a_reply_that_is_too_long_is_refused_before_it_has_arrived(void **state)
+static void a_reply_that_is_too_long_is_refused_before_it_has_arrived(void **)
 {
 	enum { MOST = QNETWIRE_SIZE_MAX - QNETWIRE_HEADER_SIZE };
 	static const char zeros[MOST + 1];
 
-	(void)state;
 	(void)frame(QNET_VOTE, zeros, MOST);
 	assert_int_equal(decode(QNETWIRE_HEADER_SIZE), RC_AGAIN);
 	(void)frame(QNET_VOTE, zeros, MOST + 1);
@@ -85,11 +82,10 @@ static void a_reply_that_is_too_long_is_refused_before_it_has_arrived(void **sta
 	assert_int_equal(decode(QNETWIRE_HEADER_SIZE), RC_TOOSMALL);
 }
 
-static void a_reply_is_taken_from_a_stream_when_it_is_whole(void **state)
+static void a_reply_is_taken_from_a_stream_when_it_is_whole(void **)
 {
 	size_t size = frame(QNET_VOTE, BYTES(VOTE("\2") "\1\0\0\3new" RING NUMBER));
 
-	(void)state;
 	for (size_t part = 0; part < size; part++)
 		assert_int_equal(decode(part), RC_AGAIN);
 	assert_int_equal(decode(size + 20), RC_OK);
@@ -101,16 +97,15 @@ static void a_reply_is_taken_from_a_stream_when_it_is_whole(void **state)
 	assert_int_equal(reply.vote, QNET_NACK);
 }
 
-static void an_old_server_lacks_an_option(void **state)
+static void an_old_server_lacks_an_option(void **)
 {
-	(void)state;
 	assert_int_equal(decode(frame(QNET_INIT_REPLY, BYTES(NUMBER "\0\6\0\2\0\0"
 								    "\0\5\0\4\0\25\0\26"))),
 			 RC_OK);
 	assert_false(reply.knows_keep_active_partition);
 }
 
-static void a_list_of_members_has_these_bytes(void **state)
+static void a_list_of_members_has_these_bytes(void **)
 {
 	const struct qnet_request list = {
 		.type = QNET_NODE_LIST,
@@ -122,12 +117,11 @@ static void a_list_of_members_has_these_bytes(void **state)
 					 "\0\21\0\10\0\11\0\4\0\0\0\7" RING "\0\26\0\1\2"));
 	uint8_t out[QNETWIRE_SIZE_MAX];
 
-	(void)state;
 	assert_int_equal(qnetwire_encode(&list, out), size);
 	assert_memory_equal(out, message, size);
 }
 
-static void the_largest_requests_fit(void **state)
+static void the_largest_requests_fit(void **)
 {
 	struct qnet_request r = {
 		.type = QNET_NODE_LIST,
@@ -135,7 +129,6 @@ static void the_largest_requests_fit(void **state)
 	};
 	uint8_t out[QNETWIRE_SIZE_MAX];
 
-	(void)state;
 	assert_in_range(qnetwire_encode(&r, out), 12 * NODES_MAX, QNETWIRE_SIZE_MAX);
 	r.type = QNET_PREINIT;
 	memset(r.cluster_name, 'n', NAME_SIZE - 1);
@@ -154,5 +147,5 @@ int main(void)
 		cmocka_unit_test(the_largest_requests_fit),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

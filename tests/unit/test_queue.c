@@ -18,11 +18,10 @@ enum { ROUNDS = 200000 };
 static QUEUE_OF(256, small);
 static QUEUE_OF(1 << 12, shared);
 
-static void refuses_and_counts_what_does_not_fit(void **state)
+static void refuses_and_counts_what_does_not_fit(void **)
 {
 	char record[253] = "x";
 
-	(void)state;
 	QUEUE_INIT(&small);
 	assert_false(queue_put(&small.queue, record, 253));
 	assert_true(queue_put(&small.queue, record, 252));
@@ -34,11 +33,10 @@ static void refuses_and_counts_what_does_not_fit(void **state)
 	assert_int_equal(queue_waiting(&small.queue), 0);
 }
 
-static void cuts_a_record_that_is_longer_than_the_room(void **state)
+static void cuts_a_record_that_is_longer_than_the_room(void **)
 {
 	char out[4];
 
-	(void)state;
 	QUEUE_INIT(&small);
 	assert_true(queue_put(&small.queue, "abcdefg", 7));
 	assert_true(queue_put(&small.queue, "hi", 2));
@@ -48,12 +46,11 @@ static void cuts_a_record_that_is_longer_than_the_room(void **state)
 	assert_memory_equal(out, "hi", 2);
 }
 
-static void a_record_is_whole_across_the_end_of_the_data(void **state)
+static void a_record_is_whole_across_the_end_of_the_data(void **)
 {
 	char in[101];
 	char out[101];
 
-	(void)state;
 	QUEUE_INIT(&small);
 	for (int i = 0; i < 1000; i++) {
 		uint32_t size = (uint32_t)(1 + i % 101);
@@ -67,11 +64,10 @@ static void a_record_is_whole_across_the_end_of_the_data(void **state)
 	assert_int_equal(small.queue.dropped, 0);
 }
 
-static void *produce(void *user)
+static void *produce(void *)
 {
 	uint64_t record[8];
 
-	(void)user;
 	for (uint64_t n = 1; n <= ROUNDS; n++) {
 		uint32_t words = (uint32_t)(1 + n % 8);
 
@@ -80,17 +76,16 @@ static void *produce(void *user)
 		while (!queue_put(&shared.queue, record, words * (uint32_t)sizeof(record[0])))
 			sched_yield();
 	}
-	return NULL;
+	return nullptr;
 }
 
-static void two_sides_at_once_lose_and_tear_nothing(void **state)
+static void two_sides_at_once_lose_and_tear_nothing(void **)
 {
 	uint64_t record[8];
 	pthread_t thread;
 
-	(void)state;
 	QUEUE_INIT(&shared);
-	assert_int_equal(pthread_create(&thread, NULL, produce, NULL), 0);
+	assert_int_equal(pthread_create(&thread, nullptr, produce, nullptr), 0);
 	for (uint64_t n = 1; n <= ROUNDS; n++) {
 		uint32_t size;
 
@@ -100,7 +95,7 @@ static void two_sides_at_once_lose_and_tear_nothing(void **state)
 		for (uint32_t i = 0; i < size / sizeof(record[0]); i++)
 			assert_int_equal(record[i], n * (i + 1));
 	}
-	assert_int_equal(pthread_join(thread, NULL), 0);
+	assert_int_equal(pthread_join(thread, nullptr), 0);
 	assert_int_equal(queue_take(&shared.queue, record, sizeof(record)), 0);
 }
 
@@ -111,11 +106,10 @@ struct big {
 static LATEST_OF(struct big, latest);
 static _Atomic int writer_stop;
 
-static void a_get_before_any_put_leaves_the_value_alone(void **state)
+static void a_get_before_any_put_leaves_the_value_alone(void **)
 {
 	struct big b = { .word = { 7 } };
 
-	(void)state;
 	memset(&latest, 0, sizeof(latest));
 	assert_int_equal(LATEST_GET(&latest, &b), 0);
 	assert_int_equal(b.word[0], 7);
@@ -126,11 +120,10 @@ static void a_get_before_any_put_leaves_the_value_alone(void **state)
 	assert_int_equal(b.word[0], 8);
 }
 
-static void a_writer_killed_in_the_middle_leaves_the_last_value(void **state)
+static void a_writer_killed_in_the_middle_leaves_the_last_value(void **)
 {
 	struct big b;
 
-	(void)state;
 	memset(&latest, 0, sizeof(latest));
 	memset(&b, 1, sizeof(b));
 	LATEST_PUT(&latest, &b);
@@ -148,31 +141,29 @@ static void a_writer_killed_in_the_middle_leaves_the_last_value(void **state)
 	assert_int_equal(b.word[99] & 255, 4);
 }
 
-static void *write_values(void *user)
+static void *write_values(void *)
 {
 	struct big b;
 
-	(void)user;
 	for (uint64_t n = 1; atomic_load(&writer_stop) == 0; n++) {
 		for (int i = 0; i < 100; i++)
 			b.word[i] = n;
 		LATEST_PUT(&latest, &b);
 	}
-	return NULL;
+	return nullptr;
 }
 
-static void a_reader_never_sees_a_mixture(void **state)
+static void a_reader_never_sees_a_mixture(void **)
 {
 	pthread_t thread;
 	uint64_t last = 0;
 	uint32_t seen = 0;
-	time_t end = time(NULL) + 60;
+	time_t end = time(nullptr) + 60;
 
-	(void)state;
 	memset(&latest, 0, sizeof(latest));
 	atomic_store(&writer_stop, 0);
-	assert_int_equal(pthread_create(&thread, NULL, write_values, NULL), 0);
-	while (seen < ROUNDS && time(NULL) < end) {
+	assert_int_equal(pthread_create(&thread, nullptr, write_values, nullptr), 0);
+	while (seen < ROUNDS && time(nullptr) < end) {
 		struct big b;
 		uint64_t count = LATEST_GET(&latest, &b);
 
@@ -188,7 +179,7 @@ static void a_reader_never_sees_a_mixture(void **state)
 			assert_int_equal(b.word[i], count);
 	}
 	atomic_store(&writer_stop, 1);
-	assert_int_equal(pthread_join(thread, NULL), 0);
+	assert_int_equal(pthread_join(thread, nullptr), 0);
 	assert_true(seen > ROUNDS / 100);
 }
 
@@ -204,5 +195,5 @@ int main(void)
 		cmocka_unit_test(a_reader_never_sees_a_mixture),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -20,14 +20,13 @@ cs_error_t __wrap_votequorum_initialize(votequorum_handle_t *handle,
 					const votequorum_callbacks_t *c)
 {
 	*handle = 0;
-	got_callbacks = c != NULL;
+	got_callbacks = c != nullptr;
 	return CS_ERR_LIBRARY;
 }
 
 /* After corosync 3.1.10, the library reads them without a check. */
-static void the_library_gets_callbacks(void **state)
+static void the_library_gets_callbacks(void **)
 {
-	(void)state;
 	assert_false(quorumstate_ask().answers);
 	assert_true(got_callbacks);
 }
@@ -38,5 +37,5 @@ int main(void)
 		cmocka_unit_test(the_library_gets_callbacks),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

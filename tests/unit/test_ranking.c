@@ -38,7 +38,7 @@ static struct lab *cluster_of(const struct row *r)
 static void split(struct lab *l, const struct row *r)
 {
 	for (uint32_t i = 0; i < l->count; i++) {
-		struct members side = { 0 };
+		struct members side = {};
 
 		for (uint32_t k = 0; k < l->count; k++)
 			if (r->sides[k] == r->sides[i])
@@ -55,7 +55,7 @@ static void split(struct lab *l, const struct row *r)
 	lab_run(l, 4000);
 }
 
-static void weight_ranks_before_votes_between_sides_of_one_size(void **state)
+static void weight_ranks_before_votes_between_sides_of_one_size(void **)
 {
 	static const struct row rows[] = {
 		{ "a pair", 2, "ab", "21", "05", .device_votes = 2 },
@@ -75,7 +75,6 @@ static void weight_ranks_before_votes_between_sides_of_one_size(void **state)
 		{ "the circle, turned again", 3, "aabc", "1113", "0050", .device_votes = 5 },
 	};
 
-	(void)state;
 	for (const struct row *r = rows; r < rows + ARRAY_SIZE(rows); r++) {
 		struct lab *l = cluster_of(r);
 
@@ -96,5 +95,5 @@ int main(void)
 		cmocka_unit_test(weight_ranks_before_votes_between_sides_of_one_size),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -7,9 +7,8 @@
 #include "fixture_readycheck.h"
 #include "qarb-check/checks.h"
 
-static void wrong_words_are_refused_in_one_line(void **state)
+static void wrong_words_are_refused_in_one_line(void **)
 {
-	(void)state;
 	expect("frob", 2, "'frob'");
 	expect("gateway", 2, "no host");
 	expect("gateway -f", 2, "unknown option '-f'");
@@ -23,14 +22,13 @@ static void wrong_words_are_refused_in_one_line(void **state)
 	expect("link ../lo", 2, "is not an interface name");
 }
 
-static void a_port_is_open_or_closed(void **state)
+static void a_port_is_open_or_closed(void **)
 {
 	struct sockaddr_in a = { .sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK) };
 	socklen_t size = sizeof(a);
 	int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
 	char words[64];
 
-	(void)state;
 	assert_int_equal(bind(fd, (struct sockaddr *)&a, size), 0);
 	assert_int_equal(getsockname(fd, (struct sockaddr *)&a, &size), 0);
 	(void)snprintf(words, sizeof(words), "tcp 127.0.0.1 %u", ntohs(a.sin_port));
@@ -40,18 +38,16 @@ static void a_port_is_open_or_closed(void **state)
 	(void)close(fd);
 }
 
-static void a_filesystem_must_be_mounted_and_take_a_file(void **state)
+static void a_filesystem_must_be_mounted_and_take_a_file(void **)
 {
-	(void)state;
 	expect("mounted /sys/class", 1, "nothing is mounted there");
 	expect("mounted /proc", 1, "/proc: ");
 	expect("mounted --read-only /proc", 0, "/proc is mounted");
 	expect("mounted /dev/shm", 0, "is mounted and writable");
 }
 
-static void an_interface_has_a_link(void **state)
+static void an_interface_has_a_link(void **)
 {
-	(void)state;
 	expect("link lo", 0, "lo up");
 	expect("link lo none0", 1, "none0: there is no such interface");
 }
@@ -65,5 +61,5 @@ int main(void)
 		cmocka_unit_test(an_interface_has_a_link),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

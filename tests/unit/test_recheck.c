@@ -12,11 +12,10 @@
 static const struct policy usual = { .token_ms = 3000, .consensus_ms = 3600, .timeout_ms = 1125 };
 static const struct fitness slow = { .run_ms = 15000 };
 
-static void only_slow_checks_get_a_check_time(void **state)
+static void only_slow_checks_get_a_check_time(void **)
 {
 	struct policy p = usual;
 
-	(void)state;
 	assert_int_equal(recheck_time_ms(&p, 1000, false), 0);
 	assert_int_equal(recheck_time_ms(&p, 15000, false), 15000);
 	assert_int_equal(recheck_time_ms(&p, CONFIG_MS_MAX, false), 25000);
@@ -27,11 +26,10 @@ static void only_slow_checks_get_a_check_time(void **state)
 	assert_int_equal(recheck_time_ms(&p, 15000, false), 15000);
 }
 
-static void an_early_run_counts_only_if_a_member_is_lost(void **state)
+static void an_early_run_counts_only_if_a_member_is_lost(void **)
 {
 	struct recheck r = { .member_count = 3 };
 
-	(void)state;
 	recheck_token_lost(&r, &slow, &usual, 1000);
 	recheck_new_ring(&r, &slow, 3, 2000);
 	assert_int_equal(r.asked_ms, 2000);
@@ -42,11 +40,10 @@ static void an_early_run_counts_only_if_a_member_is_lost(void **state)
 	assert_int_equal(r.asked_ms, 10000);
 }
 
-static void rings_that_keep_forming_end_the_wait(void **state)
+static void rings_that_keep_forming_end_the_wait(void **)
 {
-	struct recheck r = { 0 };
+	struct recheck r = {};
 
-	(void)state;
 	for (uint64_t now_ms = 5000; now_ms < 100000; now_ms += 5000) {
 		recheck_new_ring(&r, &slow, 1, now_ms);
 		assert_int_equal(recheck_is_open(&r, &slow, now_ms), now_ms <= 50000);
@@ -61,5 +58,5 @@ int main(void)
 		cmocka_unit_test(rings_that_keep_forming_end_the_wait),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

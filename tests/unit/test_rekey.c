@@ -12,9 +12,8 @@ static uint32_t port;
 static uint64_t sequence;
 static struct disk_header header;
 
-static bool never(void *context)
+static bool never(void *)
 {
-	(void)context;
 	return false;
 }
 
@@ -24,7 +23,7 @@ static void start_witness(void)
 	save("node/keys.psk", KEY_A);
 	port = serve_witness("w", "--listen=127.0.0.1");
 	if (disk("init", "--label", "w1", "--cluster", "demo", "--config", conf,
-		 target("127.0.0.1", port), NULL) != 0)
+		 target("127.0.0.1", port), nullptr) != 0)
 		fail_msg("%s", err);
 }
 
@@ -52,14 +51,14 @@ static void beat(void)
 
 static bool warns(const char *words)
 {
-	return strstr(uplink.rekey.warning, words) != NULL;
+	return strstr(uplink.rekey.warning, words) != nullptr;
 }
 
 static void assert_another_disk_is_noticed(void)
 {
 	static const uint8_t other[UUID_SIZE] = { 1 };
 	static uint8_t head[HEADWIRE_SLOT_OFFSET];
-	struct witness w = { 0 };
+	struct witness w = {};
 
 	assert_true(witness_link_peek(&uplink, &w, &uplink.hosts, &uplink.rekey.working, head));
 	uplink.uuid = other;
@@ -69,11 +68,10 @@ static void assert_another_disk_is_noticed(void)
 }
 
 /* The threads of a uplink never end, so this is one story, and the last test that forks. */
-static void a_key_is_replaced_only_by_one_that_the_witness_accepts(void **state)
+static void a_key_is_replaced_only_by_one_that_the_witness_accepts(void **)
 {
 	const struct nbd_handle *first;
 
-	(void)state;
 	start_witness();
 	uplink = (struct witness_link){ .name = { .node_id = 1, .start = 7 },
 					.hold_ms = 60000,
@@ -120,7 +118,7 @@ static void stop_in_the_handshake(int listener)
 	static const uint8_t consent[20] = { 0,	   3,	 0xe8, 0x89,	 4,
 					     0x55, 0x65, 0xa9, [11] = 5, [15] = 1 };
 	char bytes[4096];
-	int fd = accept(listener, NULL, NULL);
+	int fd = accept(listener, nullptr, nullptr);
 
 	(void)close(listener);
 	_exit(write(fd, greeting, sizeof(greeting) - 1) < 0 ||
@@ -128,7 +126,7 @@ static void stop_in_the_handshake(int listener)
 	      read(fd, bytes, sizeof(bytes)) < 0);
 }
 
-static void a_witness_that_stops_is_not_said_to_reject_the_key(void **state)
+static void a_witness_that_stops_is_not_said_to_reject_the_key(void **)
 {
 	static const struct export_name name = { .cluster = "demo", .role = EXPORT_READ };
 	static const struct net_hosts hosts = { .count = 1, .address = { "127.0.0.1" } };
@@ -143,7 +141,6 @@ static void a_witness_that_stops_is_not_said_to_reject_the_key(void **state)
 				  .rekey = { .dir = node_keys, .key_file = "" } };
 	int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
 
-	(void)state;
 	save("node/keys.psk", KEY_A);
 	assert_true(credentials_load(&r.rekey.working, node_keys, "", &address, r.w.why));
 	assert_true(fd >= 0 && bind(fd, (const struct sockaddr *)&a, sizeof(a)) == 0 &&
@@ -161,7 +158,8 @@ static void wait_for_failure(const struct shm *m, const char *words)
 {
 	struct shm_trouble t = { .failure = "?" };
 
-	for (int i = 0; words[0] != 0 ? strstr(t.failure, words) == NULL : t.failure[0] != 0; i++) {
+	for (int i = 0; words[0] != 0 ? strstr(t.failure, words) == nullptr : t.failure[0] != 0;
+	     i++) {
 		if (i == 6000)
 			fail_msg("'%s' is not '%s'", t.failure, words);
 		(void)usleep(10000);
@@ -169,7 +167,7 @@ static void wait_for_failure(const struct shm *m, const char *words)
 	}
 }
 
-static void the_status_gets_the_reason_and_a_reload_brings_another_key(void **state)
+static void the_status_gets_the_reason_and_a_reload_brings_another_key(void **)
 {
 	static struct config config = { .own_node_id = 1,
 					.scheduler = SCHEDULER_OTHER,
@@ -178,7 +176,6 @@ static void the_status_gets_the_reason_and_a_reload_brings_another_key(void **st
 	struct arbiter_config *a = &config.arbiter[0];
 	struct shm *m = shm_create();
 
-	(void)state;
 	start_witness();
 	save("c.psk", KEY_C);
 	(void)snprintf(a->device, sizeof(a->device), "%s", target("127.0.0.1", port));
@@ -199,7 +196,7 @@ static void the_status_gets_the_reason_and_a_reload_brings_another_key(void **st
 	wait_for_failure(m, "");
 }
 
-static void a_daemon_that_is_refused_until_it_restarts_stops_trying(void **state)
+static void a_daemon_that_is_refused_until_it_restarts_stops_trying(void **)
 {
 	static const struct export_name name = { .cluster = "demo", .role = EXPORT_READ };
 	static const struct net_hosts hosts = { .count = 1, .address = { "127.0.0.1" } };
@@ -213,16 +210,15 @@ static void a_daemon_that_is_refused_until_it_restarts_stops_trying(void **state
 				     "--filter=exportname",
 				     "null",
 				     "exportdesc=fixed:refused until restart: a clone",
-				     NULL };
+				     nullptr };
 	const struct witness_address address = { .port = serve(argv, port_word) };
 	struct witness_params params = {
 		.address = &address, .hosts = &hosts, .name = &name, .timeout_ms = 5000
 	};
 	struct witness_link r = { .address = address };
 
-	(void)state;
 	for (int i = 0; i < 2; i++) {
-		r.w = (struct witness){ 0 };
+		r.w = (struct witness){};
 		assert_int_equal(rekey_connect(&r, &params), RC_NOTFOUND);
 		assert_non_null(strstr(r.w.why, "refuses this node until qarbd restarts: a clone"));
 		assert_int_equal(r.w.failure, FAILURE_BANNED);

@@ -14,7 +14,7 @@ static const uint32_t second[] = { 2 };
 static struct policy policy_of(const struct lab *l, uint32_t dead_ms, uint32_t timeout_ms,
 			       uint32_t sync_timeout_ms)
 {
-	struct policy p = { 0 };
+	struct policy p = {};
 
 	p.dead_ms = dead_ms;
 	p.timeout_ms = timeout_ms;
@@ -52,14 +52,13 @@ static void assert_within_slot_times(const struct lab *l, uint32_t i, uint64_t w
 	assert_true(p->poll_ms <= l->disk[i].timings.poll_ms);
 }
 
-static void longer_times_are_used_when_the_slot_publishes_them(void **state)
+static void longer_times_are_used_when_the_slot_publishes_them(void **)
 {
 	struct lab *l = lab_ring_of_two();
 	struct policy p = policy_of(l, 1500, 750, 1500);
 	struct timings wanted = timing_of(&p);
 	struct timings before = l->disk[0].timings;
 
-	(void)state;
 	l->node[0].path = false; /* the next block does not reach the disk for a while */
 	lab_run(l, 120);
 	reload(l, 0, &p);
@@ -80,14 +79,13 @@ static void longer_times_are_used_when_the_slot_publishes_them(void **state)
 	free(l);
 }
 
-static void a_longer_hold_begins_one_round_after_it_was_published(void **state)
+static void a_longer_hold_begins_one_round_after_it_was_published(void **)
 {
 	struct lab *l = lab_ring_of_two();
 	struct policy p = policy_of(l, 1500, 750, 1500);
 	uint32_t beats_with = 0;
 	uint64_t sequence = l->disk[0].sequence;
 
-	(void)state;
 	reload(l, 0, &p);
 	while (l->node[0].pub.poll_ms != p.poll_ms) {
 		lab_run(l, 1);
@@ -101,7 +99,7 @@ static void a_longer_hold_begins_one_round_after_it_was_published(void **state)
 	free(l);
 }
 
-static void shorter_times_are_used_at_once_and_published_a_takeover_time_later(void **state)
+static void shorter_times_are_used_at_once_and_published_a_takeover_time_later(void **)
 {
 	struct lab *l = lab_ring_of_two();
 	struct policy p = policy_of(l, 450, 225, 450);
@@ -110,7 +108,6 @@ static void shorter_times_are_used_at_once_and_published_a_takeover_time_later(v
 	uint64_t takeover_ms = timing_takeover_ms(&before);
 	uint64_t since_ms = l->now_ms;
 
-	(void)state;
 	reload(l, 0, &p);
 	while (l->now_ms < since_ms + takeover_ms) {
 		lab_run(l, 1);
@@ -127,13 +124,12 @@ static void shorter_times_are_used_at_once_and_published_a_takeover_time_later(v
 	free(l);
 }
 
-static void longer_and_shorter_in_one_reload_each_keep_their_rule(void **state)
+static void longer_and_shorter_in_one_reload_each_keep_their_rule(void **)
 {
 	struct lab *l = lab_ring_of_two();
 	struct policy p = policy_of(l, 900, 300, 1500);
 	struct timings before = l->disk[0].timings;
 
-	(void)state;
 	p.hold_ms = before.hold_ms + 100;
 	p.poll_ms = before.poll_ms - 20;
 	reload(l, 0, &p);
@@ -148,14 +144,13 @@ static void longer_and_shorter_in_one_reload_each_keep_their_rule(void **state)
 	free(l);
 }
 
-static void a_second_reload_before_the_first_was_reported_counts(void **state)
+static void a_second_reload_before_the_first_was_reported_counts(void **)
 {
 	struct lab *l = lab_ring_of_two();
 	struct policy longer = policy_of(l, 3000, 1500, 3000);
 	struct policy back = policy_of(l, 900, 450, 900);
 	struct timings wanted = timing_of(&back);
 
-	(void)state;
 	reload(l, 0, &longer);
 	lab_run(l, 1);
 	reload(l, 0, &back);
@@ -172,14 +167,13 @@ static void a_second_reload_before_the_first_was_reported_counts(void **state)
 
 /* The survivor waits for the takeover time in the dead node's last block, also while it has itself
  * gone over to shorter times. */
-static void the_death_of_a_node_counts_from_its_own_longer_times(void **state)
+static void the_death_of_a_node_counts_from_its_own_longer_times(void **)
 {
 	struct lab *l = lab_ring_of_two();
 	struct policy longer = policy_of(l, 3000, 1500, 3000);
 	struct timings t = timing_of(&longer);
 	uint64_t died_ms;
 
-	(void)state;
 	reload(l, 0, &longer);
 	lab_run(l, 1000);
 	l->node[0].up = false;
@@ -196,7 +190,7 @@ static void the_death_of_a_node_counts_from_its_own_longer_times(void **state)
 	free(l);
 }
 
-static void no_poll_and_a_shorter_d_end_the_count_only_with_the_longer_d(void **state)
+static void no_poll_and_a_shorter_d_end_the_count_only_with_the_longer_d(void **)
 {
 	struct lab *l = lab_ring_of_two();
 	struct policy longer = policy_of(l, 900, 4000, 4000);
@@ -204,7 +198,6 @@ static void no_poll_and_a_shorter_d_end_the_count_only_with_the_longer_d(void **
 	struct event unfit = { .type = EVENT_FITNESS };
 	uint64_t since_ms;
 
-	(void)state;
 	reload(l, 0, &longer);
 	lab_run(l, 1000);
 	/* From here on corosync gets no poll, so a counted vote ends with corosync's own timers. */
@@ -221,13 +214,12 @@ static void no_poll_and_a_shorter_d_end_the_count_only_with_the_longer_d(void **
 	free(l);
 }
 
-static void another_configuration_is_logged_once_it_lasts(void **state)
+static void another_configuration_is_logged_once_it_lasts(void **)
 {
 	struct lab *l = lab_ring_of_two();
 	struct policy p = policy_of(l, 1000, 450, 900);
 	uint32_t logged = 0;
 
-	(void)state;
 	reload(l, 0, &p);
 	lab_run(l, 500);
 	assert_false(lab_logged(&l->node[1], LOG_CONFIG_DIFFERS));
@@ -243,13 +235,12 @@ static void another_configuration_is_logged_once_it_lasts(void **state)
 	free(l);
 }
 
-static void a_slower_peer_is_not_called_dead_between_its_beats(void **state)
+static void a_slower_peer_is_not_called_dead_between_its_beats(void **)
 {
 	struct lab *l = lab_ring_of_two();
 	struct policy slow = policy_of(l, 4000, 450, 4000);
 	struct policy fast = policy_of(l, 300, 450, 900);
 
-	(void)state;
 	reload(l, 0, &slow);
 	reload(l, 1, &slow);
 	lab_run(l, 10000);
@@ -275,5 +266,5 @@ int main(void)
 		cmocka_unit_test(a_slower_peer_is_not_called_dead_between_its_beats),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

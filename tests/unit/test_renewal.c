@@ -24,12 +24,11 @@ static struct renewal_facts facts_of(uint32_t node_id, uint64_t recorded)
 				       .recorded = recorded };
 }
 
-static void a_node_never_goes_back_to_a_disk(void **state)
+static void a_node_never_goes_back_to_a_disk(void **)
 {
-	const struct disk_id none = { 0 }, first = { 0, { 1 } }, third = { 3, { 2 } };
+	const struct disk_id none = {}, first = { 0, { 1 } }, third = { 3, { 2 } };
 	const struct disk_id twin = { 3, { 3 } }, fourth = { 4, { 4 } };
 
-	(void)state;
 	assert_int_equal(renewal_judge(&none, &first), DISK_MAY_BE_USED);
 	assert_int_equal(renewal_judge(&none, &third), DISK_MUST_BE_RECORDED);
 	assert_int_equal(renewal_judge(&third, &third), DISK_MAY_BE_USED);
@@ -39,14 +38,13 @@ static void a_node_never_goes_back_to_a_disk(void **state)
 	assert_int_equal(renewal_judge(&fourth, &third), DISK_WAS_GIVEN_UP);
 }
 
-static void an_order_needs_every_consent_and_exceeds_every_record(void **state)
+static void an_order_needs_every_consent_and_exceeds_every_record(void **)
 {
 	struct renewal_facts f1 = facts_of(1, 2), f2 = facts_of(2, 7);
-	struct renewal_poll p1 = { 0 }, p2 = { 0 };
+	struct renewal_poll p1 = {}, p2 = {};
 	struct renewal_message question, own, other, late;
 	struct renewal_order order;
 
-	(void)state;
 	assert_true(renewal_ask(&p1, &f1, &question));
 	assert_true(renewal_answer(&p1, &f1, &question, &own));
 	assert_true(renewal_answer(&p2, &f2, &question, &other));
@@ -64,14 +62,13 @@ static void an_order_needs_every_consent_and_exceeds_every_record(void **state)
 	assert_false(renewal_ask(&p2, &f2, &question));
 }
 
-static void nothing_begins_without_a_node_or_its_path(void **state)
+static void nothing_begins_without_a_node_or_its_path(void **)
 {
 	const struct members alone = { .count = 1, .node_id = { 1 } };
 	struct renewal_facts f1 = facts_of(1, 0), f2 = facts_of(2, 0);
-	struct renewal_poll p1 = { 0 }, p2 = { 0 };
+	struct renewal_poll p1 = {}, p2 = {};
 	struct renewal_message question, consent;
 
-	(void)state;
 	assert_true(renewal_ask(&p1, &f1, &question));
 	f2.sight.stance = RENEWAL_ABSENT;
 	assert_false(renewal_answer(&p2, &f2, &question, &consent));
@@ -82,13 +79,12 @@ static void nothing_begins_without_a_node_or_its_path(void **state)
 	assert_false(renewal_ask(&p1, &f1, &question));
 }
 
-static void of_two_nodes_that_ask_at_once_the_lower_id_goes_on(void **state)
+static void of_two_nodes_that_ask_at_once_the_lower_id_goes_on(void **)
 {
 	struct renewal_facts f1 = facts_of(1, 0), f2 = facts_of(2, 0);
-	struct renewal_poll p1 = { 0 }, p2 = { 0 };
+	struct renewal_poll p1 = {}, p2 = {};
 	struct renewal_message q1, q2, consent;
 
-	(void)state;
 	assert_true(renewal_ask(&p1, &f1, &q1) && renewal_ask(&p2, &f2, &q2));
 	assert_true(renewal_answer(&p1, &f1, &q2, &consent));
 	assert_true(renewal_answer(&p2, &f2, &q1, &consent));
@@ -105,5 +101,5 @@ int main(void)
 		cmocka_unit_test(of_two_nodes_that_ask_at_once_the_lower_id_goes_on),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

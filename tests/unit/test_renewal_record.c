@@ -34,38 +34,34 @@ int __wrap_fsync(int fd)
 	return __real_fsync(fd);
 }
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-	(void)state;
-	if (mkdtemp(dir) == NULL)
+	if (mkdtemp(dir) == nullptr)
 		return -1;
 	(void)snprintf(path, sizeof(path), "%s/" RENEWAL_RECORD_FILE, dir);
 	return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-	(void)state;
 	(void)remove(path);
 	return rmdir(dir);
 }
 
-static void no_file_is_no_record(void **state)
+static void no_file_is_no_record(void **)
 {
 	struct renewal_record r;
 
-	(void)state;
 	renewal_record_read(dir, &r);
 	assert_false(r.unreadable);
 	assert_int_equal(r.disk.generation, 0);
 }
 
-static void the_stored_record_is_read_and_written_alike(void **state)
+static void the_stored_record_is_read_and_written_alike(void **)
 {
 	char stored[256] = "", written[256] = "";
 	struct renewal_record r;
 
-	(void)state;
 	renewal_record_read(STORED, &r);
 	assert_false(r.unreadable);
 	assert_int_equal(renewal_record_disk(&r, "lab").generation, 1);
@@ -76,13 +72,12 @@ static void the_stored_record_is_read_and_written_alike(void **state)
 	assert_string_equal(written, stored);
 }
 
-static void blanks_at_the_end_of_the_line_change_nothing(void **state)
+static void blanks_at_the_end_of_the_line_change_nothing(void **)
 {
 	static const char *const ends[] = { "\r\n", " \n", "\t \r\n", "\n\n", "\r\n\r\n" };
 	struct renewal_record r;
 	char text[128];
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(ends); i++) {
 		(void)snprintf(
 			text, sizeof(text),
@@ -95,18 +90,17 @@ static void blanks_at_the_end_of_the_line_change_nothing(void **state)
 }
 
 /* Otherwise a loss of power could bring back the old record, and with it the old disk. */
-static void a_record_counts_as_written_only_after_the_flush_of_its_directory(void **state)
+static void a_record_counts_as_written_only_after_the_flush_of_its_directory(void **)
 {
 	const struct renewal_record r = { .disk.generation = 1, .cluster_name = "lab" };
 
-	(void)state;
 	directories_fail = true;
 	assert_int_equal(renewal_record_write(dir, &r), RC_IO);
 	directories_fail = false;
 	assert_int_equal(renewal_record_write(dir, &r), RC_OK);
 }
 
-static void other_content_is_unreadable(void **state)
+static void other_content_is_unreadable(void **)
 {
 	static const char *const garbage[] = {
 		"",
@@ -117,7 +111,6 @@ static void other_content_is_unreadable(void **state)
 	};
 	struct renewal_record r;
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(garbage); i++) {
 		assert_true(smallfile_replace(AT_FDCWD, path, garbage[i], 0600));
 		renewal_record_read(dir, &r);

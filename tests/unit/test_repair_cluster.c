@@ -18,7 +18,7 @@ static void clear_second(struct lab *l)
 		put_slot(&l->disk[i], i);
 	corrupt_copy(1, 0);
 	corrupt_copy(1, 1);
-	assert_int_equal(repair("--confirm", "--all-nodes-stopped", NULL), 0);
+	assert_int_equal(repair("--confirm", "--all-nodes-stopped", nullptr), 0);
 	read_whole(image_after);
 	assert_int_equal(slotwire_choose(image_after + headwire_slot_offset(1, 0), head.facts.uuid,
 					 1, &r, &ignored),
@@ -40,9 +40,8 @@ static void second_comes_back(struct lab *l)
 }
 
 /* Node 2 dies. Its corrupt slot is cleared. Node 1, restarted or running on, gets the vote. */
-static void a_cluster_goes_on_from_a_cleared_slot(void **state)
+static void a_cluster_goes_on_from_a_cleared_slot(void **)
 {
-	(void)state;
 	for (int restart = 0; restart < 2; restart++) {
 		struct lab *l = lab_ring_of_two();
 
@@ -66,12 +65,11 @@ static void a_cluster_goes_on_from_a_cleared_slot(void **state)
 /* The slot of node 2 becomes corrupt while its daemon does not run. The daemon that starts next
  * does not know what was written. It writes nothing, and no node has the vote, until the slot is
  * cleared while node 2 is no member. */
-static void a_daemon_that_starts_with_a_corrupt_slot_waits_for_repair(void **state)
+static void a_daemon_that_starts_with_a_corrupt_slot_waits_for_repair(void **)
 {
 	struct lab *l = lab_ring_of_two();
 	struct slot before;
 
-	(void)state;
 	/* A daemon that runs repairs it. */
 	l->corrupt = 2;
 	lab_run(l, 1000);

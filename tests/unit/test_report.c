@@ -33,11 +33,11 @@ static void tar(const char *words)
 
 static void has(const char *phrase)
 {
-	if (strstr(listing, phrase) == NULL)
+	if (strstr(listing, phrase) == nullptr)
 		fail_msg("no '%s' in:\n%s", phrase, listing);
 }
 
-static void the_archive_has_what_a_bug_report_needs(void **state)
+static void the_archive_has_what_a_bug_report_needs(void **)
 {
 	static const char *const names[] = { "/corosync.conf\n", "/check.txt\n",
 					     "/status.txt\n",	 "/status.json\n",
@@ -47,14 +47,13 @@ static void the_archive_has_what_a_bug_report_needs(void **state)
 	char old[BLKDEV_PATH_SIZE], saved[BLKDEV_PATH_SIZE];
 	struct stat st;
 
-	(void)state;
 	fixture_path("disk", archive);
 	write_conf(conf_text);
 	tracefile_saved_dir = fixture_folder;
 	tracefile_live_dir = "/nonexistent";
 	assert_true(fixture_file("trace-0.txt", 0, old) &&
 		    fixture_file("trace-000000007.txt", 0, saved));
-	assert_int_equal(call(report_main, "report", "--config", conf, archive, NULL),
+	assert_int_equal(call(report_main, "report", "--config", conf, archive, nullptr),
 			 COMMAND_DONE);
 	assert_memory_equal(out, archive, strlen(archive));
 	/* Others on this machine need not read it. */
@@ -74,15 +73,14 @@ static void the_archive_has_what_a_bug_report_needs(void **state)
 	(void)unlink(archive);
 }
 
-static void secrets_stay_here(void **state)
+static void secrets_stay_here(void **)
 {
-	(void)state;
 	fixture_path("disk", archive);
 	write_conf(secret_conf);
-	assert_int_equal(call(report_main, "report", "--config", conf, archive, NULL),
+	assert_int_equal(call(report_main, "report", "--config", conf, archive, nullptr),
 			 COMMAND_DONE);
 	tar("-xO");
-	if (strstr(listing, "planted") != NULL)
+	if (strstr(listing, "planted") != nullptr)
 		fail_msg("a secret is in:\n%s", listing);
 	has(" cluster_name: demo\n keyfile: /etc/corosync/authkey\n key: (left out)\n}\n#\n");
 	has("program: /usr/bin/dbping (left out)\n");
@@ -90,12 +88,11 @@ static void secrets_stay_here(void **state)
 }
 
 /* `check` shows 399 characters of a problem. */
-static void a_secret_that_is_quoted_in_part_is_hidden(void **state)
+static void a_secret_that_is_quoted_in_part_is_hidden(void **)
 {
 	char text[1024];
 	char filler[151];
 
-	(void)state;
 	memset(filler, 'x', 150);
 	filler[150] = 0;
 	fixture_path("disk", archive);
@@ -106,18 +103,18 @@ static void a_secret_that_is_quoted_in_part_is_hidden(void **state)
 		       "  }\n }\n}\n",
 		       filler, filler, filler);
 	write_conf(text);
-	assert_int_equal(call(report_main, "report", "--config", conf, archive, NULL),
+	assert_int_equal(call(report_main, "report", "--config", conf, archive, nullptr),
 			 COMMAND_DONE);
 	tar("-xO --wildcards '*/check.txt'");
 	has(" = ************");
 	tar("-xO");
-	if (strstr(listing, "planted") != NULL)
+	if (strstr(listing, "planted") != nullptr)
 		fail_msg("a secret is in:\n%s", listing);
 	(void)unlink(archive);
 }
 
 /* Each row stands in the section qarb.  `check` quotes most of them in its complaints. */
-static void no_spelling_lets_a_secret_out(void **state)
+static void no_spelling_lets_a_secret_out(void **)
 {
 	static const struct {
 		const char *lines;
@@ -156,7 +153,6 @@ static void no_spelling_lets_a_secret_out(void **state)
 	char text[1024];
 	int leaks = 0;
 
-	(void)state;
 	fixture_path("disk", archive);
 	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		(void)snprintf(
@@ -167,15 +163,15 @@ static void no_spelling_lets_a_secret_out(void **state)
 			"timeout: 1125\nsync_timeout: 2250\nqarb {\ndisk: san1\n%s\n}\n}\n}\n",
 			t[i].lines);
 		write_conf(text);
-		assert_int_equal(call(report_main, "report", "--config", conf, archive, NULL),
+		assert_int_equal(call(report_main, "report", "--config", conf, archive, nullptr),
 				 COMMAND_DONE);
 		tar("-xO --wildcards '*/corosync.conf' '*/check.txt' '*/timing.txt'");
 		(void)unlink(archive);
 		has("token: 3000\n");
 		/* The name of the temporary file has random letters. */
-		for (char *at = strstr(listing, conf); at != NULL; at = strstr(at, conf))
+		for (char *at = strstr(listing, conf); at != nullptr; at = strstr(at, conf))
 			memset(at, '_', strlen(conf));
-		if (strstr(listing, "zq") != NULL || strstr(listing, t[i].shown) == NULL) {
+		if (strstr(listing, "zq") != nullptr || strstr(listing, t[i].shown) == nullptr) {
 			print_error("row %zu:\n%s\n", i, listing);
 			leaks++;
 		}
@@ -184,7 +180,7 @@ static void no_spelling_lets_a_secret_out(void **state)
 }
 
 /* No filter knows the secrets of agents, which Pacemaker logs with the reason of a failure. */
-static void what_an_agent_has_logged_stays_here(void **state)
+static void what_an_agent_has_logged_stays_here(void **)
 {
 	static const char *const scripts[] = {
 		"#!/bin/sh\necho \"$(date +%s).000000 $(uname -n) pacemaker-schedulerd[7]:  "
@@ -197,7 +193,6 @@ static void what_an_agent_has_logged_stays_here(void **state)
 	char journalctl[BLKDEV_PATH_SIZE];
 	char *path = strdup(getenv("PATH"));
 
-	(void)state;
 	fixture_path("disk", archive);
 	write_conf(conf_text);
 	assert_int_equal(setenv("PATH", text_make("%s:%s", fixture_folder, path), 1), 0);
@@ -205,10 +200,11 @@ static void what_an_agent_has_logged_stays_here(void **state)
 		assert_true(fixture_file("journalctl", 0, journalctl) &&
 			    fixture_put(journalctl, scripts[i], strlen(scripts[i]), 0));
 		assert_int_equal(chmod(journalctl, 0700), 0);
-		assert_int_equal(call(report_main, "report", "--config", conf, archive, NULL),
+		assert_int_equal(call(report_main, "report", "--config", conf, archive, nullptr),
 				 COMMAND_DONE);
 		tar("-xvO");
-		if (strstr(listing, "planted") != NULL || strstr(listing, "timeline.txt") != NULL)
+		if (strstr(listing, "planted") != nullptr ||
+		    strstr(listing, "timeline.txt") != nullptr)
 			fail_msg("a log is in:\n%s", listing);
 		assert_int_not_equal(unlink(text_make("%s.called", journalctl)), 0);
 		assert_int_equal(unlink(archive) | unlink(journalctl), 0);
@@ -217,15 +213,14 @@ static void what_an_agent_has_logged_stays_here(void **state)
 	free(path);
 }
 
-static void what_exists_is_not_overwritten(void **state)
+static void what_exists_is_not_overwritten(void **)
 {
-	(void)state;
 	write_conf(conf_text);
-	refused(call(report_main, "report", conf, NULL), COMMAND_UNSAFE, "is not overwritten");
+	refused(call(report_main, "report", conf, nullptr), COMMAND_UNSAFE, "is not overwritten");
 	fixture_path("disk", archive);
 	(void)snprintf(archive + strlen(archive), 8, "/no/no");
-	refused(call(report_main, "report", archive, NULL), COMMAND_FAILED, "/no/no: ");
-	refused(call(report_main, "report", "a", "b", NULL), COMMAND_USAGE,
+	refused(call(report_main, "report", archive, nullptr), COMMAND_FAILED, "/no/no: ");
+	refused(call(report_main, "report", "a", "b", nullptr), COMMAND_USAGE,
 		"unexpected argument 'b'");
 }
 

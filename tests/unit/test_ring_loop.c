@@ -53,7 +53,7 @@ static void run_loop(struct lab *l, const struct loop *c, uint64_t ms)
 	}
 }
 
-static void only_the_side_that_would_lose_leaves(void **state)
+static void only_the_side_that_would_lose_leaves(void **)
 {
 	static const struct loop cases[] = {
 		{ "a loop", 3, 3, 60, .act = SELF_LEAVE, .reported = true },
@@ -77,7 +77,6 @@ static void only_the_side_that_would_lose_leaves(void **state)
 	};
 	static struct arb_status s;
 
-	(void)state;
 	for (const struct loop *c = cases; c < cases + ARRAY_SIZE(cases); c++) {
 		struct lab *l = lab_of(c->nodes);
 		uint64_t detection_ms = timing_detection_ms(&l->policy);
@@ -99,15 +98,14 @@ static void only_the_side_that_would_lose_leaves(void **state)
 	}
 }
 
-static void a_loop_is_remembered_if_its_node_is_lost_during_it(void **state)
+static void a_loop_is_remembered_if_its_node_is_lost_during_it(void **)
 {
 	static const struct {
 		uint32_t rings, calm, remembered;
 	} cases[] = { { 3, 0, 3 }, { 2, 0, 2 }, { 1, 0, 0 }, { 3, 3, 0 } };
-	static const struct loop idle = { 0 };
+	static const struct loop idle = {};
 	static struct arb_status s;
 
-	(void)state;
 	for (size_t k = 0; k < ARRAY_SIZE(cases); k++) {
 		struct lab *l = lab_of(3);
 		uint64_t detection_ms = timing_detection_ms(&l->policy);
@@ -127,7 +125,7 @@ static void a_loop_is_remembered_if_its_node_is_lost_during_it(void **state)
 	}
 }
 
-static void a_node_that_serves_lets_corosync_wait_until_the_loop_ends(void **state)
+static void a_node_that_serves_lets_corosync_wait_until_the_loop_ends(void **)
 {
 	static const struct loop serving = { .running = true };
 	static const struct {
@@ -137,7 +135,6 @@ static void a_node_that_serves_lets_corosync_wait_until_the_loop_ends(void **sta
 		      { ALGORITHM_LMS, SELF_REBOOT },
 		      { ALGORITHM_FFSPLIT, SELF_NOTHING } };
 
-	(void)state;
 	for (size_t k = 0; k < ARRAY_SIZE(cases); k++) {
 		struct lab *l = lab_of(3);
 
@@ -171,5 +168,5 @@ int main(void)
 		cmocka_unit_test(a_node_that_serves_lets_corosync_wait_until_the_loop_ends),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -36,35 +36,28 @@ cs_error_t __wrap_cpg_initialize(cpg_handle_t *handle, const cpg_callbacks_t *c)
 	return CS_OK;
 }
 
-cs_error_t __wrap_cpg_join(cpg_handle_t handle, const struct cpg_name *group)
+cs_error_t __wrap_cpg_join(cpg_handle_t, const struct cpg_name *)
 {
-	(void)handle;
-	(void)group;
 	return answer;
 }
 
-cs_error_t __wrap_cpg_finalize(cpg_handle_t handle)
+cs_error_t __wrap_cpg_finalize(cpg_handle_t)
 {
-	(void)handle;
 	connections--;
 	return CS_OK;
 }
 
-cs_error_t __wrap_cpg_mcast_joined(cpg_handle_t handle, cpg_guarantee_t guarantee,
-				   const struct iovec *v, unsigned int count)
+cs_error_t __wrap_cpg_mcast_joined(cpg_handle_t, cpg_guarantee_t, const struct iovec *v,
+				   unsigned int)
 {
-	(void)handle;
-	(void)guarantee;
-	(void)count;
 	assert_in_range(sent_count, 0, 15);
 	if (answer == CS_OK)
 		memcpy(&sent[sent_count++], v->iov_base, sizeof(sent[0]));
 	return answer;
 }
 
-enum rc __wrap_peer_name_check(const char *name)
+enum rc __wrap_peer_name_check(const char *)
 {
-	(void)name;
 	return RC_OK;
 }
 
@@ -75,7 +68,7 @@ uint64_t __wrap_clock_now_ms(void)
 
 static void deliver(uint32_t index, uint32_t node_id)
 {
-	callbacks.cpg_deliver_fn(1, NULL, node_id, (uint32_t)getpid(), &sent[index],
+	callbacks.cpg_deliver_fn(1, nullptr, node_id, (uint32_t)getpid(), &sent[index],
 				 sizeof(sent[0]));
 }
 
@@ -85,9 +78,8 @@ static enum ring_test ask_after(uint64_t ms)
 	return ringtest_ask(NODE);
 }
 
-static int start(void **state)
+static int start(void **)
 {
-	(void)state;
 	answer = CS_OK;
 	sent_count = 0;
 	now_ms += 10000;
@@ -95,17 +87,15 @@ static int start(void **state)
 	return 0;
 }
 
-static void a_join_in_a_synchronisation_keeps_no_connection(void **state)
+static void a_join_in_a_synchronisation_keeps_no_connection(void **)
 {
-	(void)state;
 	answer = CS_ERR_TRY_AGAIN;
 	assert_int_equal(ask_after(0), RING_TEST_SYNC);
 	assert_int_equal(connections, 0);
 }
 
-static void each_test_needs_a_message_of_its_own(void **state)
+static void each_test_needs_a_message_of_its_own(void **)
 {
-	(void)state;
 	assert_int_equal(ask_after(0), RING_TEST_WAIT);
 	deliver(0, NODE + 1);
 	assert_int_equal(ask_after(1), RING_TEST_WAIT);
@@ -119,9 +109,8 @@ static void each_test_needs_a_message_of_its_own(void **state)
 }
 
 /* This one is for a ring that votequorum has not announced yet. */
-static void a_synchronisation_after_the_message_fails_the_test(void **state)
+static void a_synchronisation_after_the_message_fails_the_test(void **)
 {
-	(void)state;
 	assert_int_equal(ask_after(0), RING_TEST_WAIT);
 	deliver(0, NODE);
 	answer = CS_ERR_TRY_AGAIN;
@@ -131,9 +120,8 @@ static void a_synchronisation_after_the_message_fails_the_test(void **state)
 }
 
 /* The ring may have broken since. */
-static void a_message_that_came_back_while_the_voter_stood_still_proves_nothing(void **state)
+static void a_message_that_came_back_while_the_voter_stood_still_proves_nothing(void **)
 {
-	(void)state;
 	assert_int_equal(ask_after(0), RING_TEST_WAIT);
 	now_ms += 300;
 	deliver(0, NODE);
@@ -142,9 +130,8 @@ static void a_message_that_came_back_while_the_voter_stood_still_proves_nothing(
 	assert_int_equal(ask_after(1), RING_TEST_PASSED);
 }
 
-static void a_message_is_repeated_and_a_slow_one_still_counts(void **state)
+static void a_message_is_repeated_and_a_slow_one_still_counts(void **)
 {
-	(void)state;
 	for (uint32_t i = 0; i < 40; i++)
 		assert_int_equal(ask_after(20), RING_TEST_WAIT);
 	assert_int_equal(sent_count, 2);
@@ -164,5 +151,5 @@ int main(void)
 		RING_TEST(a_message_is_repeated_and_a_slow_one_still_counts),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -6,7 +6,7 @@
 
 static struct config_problems warnings;
 static char path[BLKDEV_PATH_SIZE];
-static sbd_ask *ask; /* NULL: no disk may be waited for */
+static sbd_ask *ask; /* nullptr: no disk may be waited for */
 
 static enum rc check_text(const char *text, uint32_t sync_timeout_ms)
 {
@@ -26,7 +26,7 @@ static bool read_second(const char *device, uint32_t *seconds)
 	return strcmp(device, "/dev/y") == 0;
 }
 
-static void a_watchdog_that_does_not_outlast_a_decision_is_warned_of(void **state)
+static void a_watchdog_that_does_not_outlast_a_decision_is_warned_of(void **)
 {
 	static const struct {
 		const char *text;
@@ -62,7 +62,6 @@ static void a_watchdog_that_does_not_outlast_a_decision_is_warned_of(void **stat
 		{ "SBD_WATCHDOG_TIMEOUT=18446744073709551615\n", 30000, 1 },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		warnings.count = 0;
 		assert_int_equal(check_text(table[i].text, table[i].sync_timeout_ms), RC_OK);
@@ -72,11 +71,10 @@ static void a_watchdog_that_does_not_outlast_a_decision_is_warned_of(void **stat
 	}
 }
 
-static void with_disks_the_time_of_the_first_that_can_be_read_counts(void **state)
+static void with_disks_the_time_of_the_first_that_can_be_read_counts(void **)
 {
 	static const char two[] = "SBD_DEVICE=\"/dev/x;/dev/y\"\nSBD_WATCHDOG_TIMEOUT=60\n";
 
-	(void)state;
 	ask = read_second;
 	warnings.count = 0;
 	assert_int_equal(check_text(two, 6999), RC_OK);
@@ -89,12 +87,11 @@ static void with_disks_the_time_of_the_first_that_can_be_read_counts(void **stat
 	assert_int_equal(check_text("SBD_DEVICE=/dev/x\n", 100), RC_OK);
 	assert_int_equal(warnings.count, 2);
 	assert_non_null(strstr(warnings.line[1], "SBD_DEVICE = /dev/x: cannot be read here"));
-	ask = NULL;
+	ask = nullptr;
 }
 
-static void what_is_no_number_is_shown_as_it_is(void **state)
+static void what_is_no_number_is_shown_as_it_is(void **)
 {
-	(void)state;
 	warnings.count = 0;
 	assert_int_equal(check_text("SBD_WATCHDOG_TIMEOUT=\"0.5\"\n", 1000), RC_OK);
 	assert_non_null(strstr(warnings.line[0], "SBD_WATCHDOG_TIMEOUT = 0.5 ("));
@@ -104,20 +101,18 @@ static void what_is_no_number_is_shown_as_it_is(void **state)
 	assert_non_null(strstr(warnings.line[0], "SBD_WATCHDOG_TIMEOUT = (not given: 5) ("));
 }
 
-static void what_is_no_file_is_reported(void **state)
+static void what_is_no_file_is_reported(void **)
 {
 	struct policy y;
 
-	(void)state;
 	memset(&y, 0, sizeof(y));
 	warnings.count = 0;
-	assert_int_equal(sbd_warn("/", NULL, &y, &warnings), RC_IO);
+	assert_int_equal(sbd_warn("/", nullptr, &y, &warnings), RC_IO);
 	assert_int_equal(warnings.count, 0);
 }
 
-static void the_line_comes_behind_those_that_are_there(void **state)
+static void the_line_comes_behind_those_that_are_there(void **)
 {
-	(void)state;
 	warnings.count = 1;
 	(void)snprintf(warnings.line[0], CONFIG_LINE_SIZE, "first");
 	assert_int_equal(check_text("SBD_WATCHDOG_TIMEOUT=5\n", 6000), RC_OK);
@@ -128,14 +123,13 @@ static void the_line_comes_behind_those_that_are_there(void **state)
 	assert_non_null(strstr(warnings.line[1], "above 6000 ms"));
 }
 
-static void a_given_file_that_is_not_there_is_reported(void **state)
+static void a_given_file_that_is_not_there_is_reported(void **)
 {
 	struct policy y;
 
-	(void)state;
 	memset(&y, 0, sizeof(y));
 	warnings.count = 0;
-	assert_int_equal(sbd_warn("/nonexistent/sbd", NULL, &y, &warnings), RC_NOTFOUND);
+	assert_int_equal(sbd_warn("/nonexistent/sbd", nullptr, &y, &warnings), RC_NOTFOUND);
 	assert_int_equal(warnings.count, 0);
 }
 
@@ -146,7 +140,7 @@ static uint32_t limit_of(const char *text)
 	return sbd_sync_limit_ms(path);
 }
 
-static void sync_timeout_is_limited_by_the_watchdog(void **state)
+static void sync_timeout_is_limited_by_the_watchdog(void **)
 {
 	static const struct {
 		const char *text;
@@ -162,13 +156,12 @@ static void sync_timeout_is_limited_by_the_watchdog(void **state)
 		{ "SBD_OPTS=-1 20\nSBD_WATCHDOG_TIMEOUT=60\n", 18000 },
 	};
 
-	(void)state;
 	assert_int_equal(sbd_sync_limit_ms("/nonexistent/sbd"), 3000);
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++)
 		assert_int_equal(limit_of(table[i].text), table[i].limit_ms);
 }
 
-static void sync_timeout_is_limited_by_the_header_of_a_disk(void **state)
+static void sync_timeout_is_limited_by_the_header_of_a_disk(void **)
 {
 	static const struct {
 		uint8_t watchdog_s, msgwait_s;
@@ -177,7 +170,6 @@ static void sync_timeout_is_limited_by_the_header_of_a_disk(void **state)
 	char disk[BLKDEV_PATH_SIZE], text[2 * BLKDEV_PATH_SIZE];
 	uint8_t header[32] = "SBD_SBD_";
 
-	(void)state;
 	assert_true(fixture_file("sbd", 4096, disk));
 	(void)snprintf(text, sizeof(text), "SBD_DEVICE=/nonexistent;%s\n", disk);
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
@@ -196,7 +188,7 @@ static struct sbd_times times_of(const char *text)
 	return sbd_read_times(path);
 }
 
-static void the_times_count_only_if_sbd_watches_the_quorum(void **state)
+static void the_times_count_only_if_sbd_watches_the_quorum(void **)
 {
 	static const struct {
 		const char *text;
@@ -215,24 +207,22 @@ static void the_times_count_only_if_sbd_watches_the_quorum(void **state)
 		{ "SBD_DEVICE=/nonexistent\nSBD_WATCHDOG_TIMEOUT=5\n", 0, "disk readable" },
 	};
 
-	(void)state;
 	assert_false(times_of("").in_use);
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		struct sbd_times t = times_of(table[i].text);
 
 		if (!t.in_use || t.watchdog_s != table[i].watchdog_s ||
-		    strstr(t.cure, table[i].cure) == NULL)
+		    strstr(t.cure, table[i].cure) == nullptr)
 			fail_msg("'%s': %u s, '%s'", table[i].text, t.watchdog_s, t.cure);
 	}
 }
 
-static void of_several_disks_the_worst_times_count(void **state)
+static void of_several_disks_the_worst_times_count(void **)
 {
 	uint8_t first[32] = "SBD_SBD_", second[32] = "SBD_SBD_";
 	char disk[2][BLKDEV_PATH_SIZE], text[3 * BLKDEV_PATH_SIZE];
 	struct sbd_times t;
 
-	(void)state;
 	first[19] = 20;
 	first[31] = 90;
 	second[19] = 15;

@@ -37,7 +37,7 @@ static void each_seed(const char *stem, void (*take)(const char *name))
 	(void)snprintf(path, sizeof(path), "tests/fuzz/corpus/%s", stem);
 	directory = opendir(path);
 	assert_non_null(directory);
-	while ((entry = readdir(directory)) != NULL) {
+	while ((entry = readdir(directory)) != nullptr) {
 		FILE *f;
 
 		if (entry->d_name[0] == '.')
@@ -64,9 +64,8 @@ static void take_evict(const char *name)
 		fail_msg("%s is no message", name);
 }
 
-static void messages_of_the_bridge(void **state)
+static void messages_of_the_bridge(void **)
 {
-	(void)state;
 	each_seed("evict", take_evict);
 }
 
@@ -85,9 +84,8 @@ static void take_ipc(const char *name)
 		fail_msg("%s is no message", name);
 }
 
-static void requests_of_every_type_and_the_answers_with_a_body(void **state)
+static void requests_of_every_type_and_the_answers_with_a_body(void **)
 {
-	(void)state;
 	each_seed("ipc", take_ipc);
 	assert_int_equal(requests, (1U << IPC_TYPE_END) - (1U << IPC_STATUS));
 	assert_int_equal(responses & (1U << IPC_STATUS | 1U << IPC_WHY | 1U << IPC_WEIGHT_LIST |
@@ -106,9 +104,8 @@ static void take_slot(const char *name)
 		fail_msg("%s is no slot", name);
 }
 
-static void slots(void **state)
+static void slots(void **)
 {
-	(void)state;
 	each_seed("slot", take_slot);
 }
 
@@ -121,9 +118,8 @@ static void take_header(const char *name)
 		fail_msg("%s is no header", name);
 }
 
-static void headers(void **state)
+static void headers(void **)
 {
-	(void)state;
 	each_seed("header", take_header);
 }
 
@@ -134,8 +130,8 @@ static bool is_snapshot(const char *line, size_t length)
 	const char *data = memmem(line, length, " data=", 6);
 	uint8_t bytes[256]; /* as in fuzz_trace.c */
 
-	return data != NULL && tracesnapshot_read(data + 6, (size_t)(line + length - data) - 6,
-						  bytes, sizeof(bytes));
+	return data != nullptr && tracesnapshot_read(data + 6, (size_t)(line + length - data) - 6,
+						     bytes, sizeof(bytes));
 }
 
 static void take_trace(const char *name)
@@ -149,7 +145,7 @@ static void take_trace(const char *name)
 	for (size_t at = 0, length; at < seed_size; at += length + 1) {
 		const char *end = memchr(text + at, '\n', seed_size - at);
 
-		length = end != NULL ? (size_t)(end - text) - at : seed_size - at;
+		length = end != nullptr ? (size_t)(end - text) - at : seed_size - at;
 		if (is_snapshot(text + at, length)) {
 			snapshots++;
 			continue;
@@ -163,9 +159,8 @@ static void take_trace(const char *name)
 	}
 }
 
-static void trace_lines_of_every_event_and_action(void **state)
+static void trace_lines_of_every_event_and_action(void **)
 {
-	(void)state;
 	each_seed("trace", take_trace);
 	assert_int_not_equal(snapshots, 0);
 	assert_int_equal(events, (UINT64_C(1) << EVENT_TYPE_COUNT) - 1);
@@ -182,5 +177,5 @@ int main(void)
 		cmocka_unit_test(trace_lines_of_every_event_and_action),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -49,7 +49,7 @@ DIR *__wrap_opendir(const char *path)
 	if (strcmp(path, forbidden) != 0)
 		return __real_opendir(path);
 	errno = EACCES;
-	return NULL;
+	return nullptr;
 }
 
 FILE *__wrap_fopen(const char *path, const char *mode)
@@ -57,7 +57,7 @@ FILE *__wrap_fopen(const char *path, const char *mode)
 	if (strcmp(path, forbidden) != 0)
 		return __real_fopen(path, mode);
 	errno = EACCES;
-	return NULL;
+	return nullptr;
 }
 
 int __wrap_kill(pid_t pid, int number)
@@ -68,19 +68,17 @@ int __wrap_kill(pid_t pid, int number)
 	return 0;
 }
 
-static int open_trigger(void **state)
+static int open_trigger(void **)
 {
 	int fd;
 
-	(void)state;
 	(void)snprintf(trigger, sizeof(trigger), "/tmp/qarb-trigger.XXXXXX");
 	fd = mkstemp(trigger);
 	return fd < 0 ? -1 : close(fd);
 }
 
-static int drop_trigger(void **state)
+static int drop_trigger(void **)
 {
-	(void)state;
 	forbidden[0] = 0;
 	return unlink(trigger);
 }
@@ -90,29 +88,27 @@ static const char *triggered(void)
 {
 	static char text[16];
 	FILE *f = fopen(trigger, "re");
-	size_t n = f != NULL ? fread(text, 1, sizeof(text) - 1, f) : 0;
+	size_t n = f != nullptr ? fread(text, 1, sizeof(text) - 1, f) : 0;
 
 	text[n] = 0;
-	if (f != NULL)
+	if (f != nullptr)
 		(void)fclose(f);
 	return text;
 }
 
-static void without_a_trigger_nothing_is_asked(void **state)
+static void without_a_trigger_nothing_is_asked(void **)
 {
 	struct self_fence s;
 
-	(void)state;
 	self_fence_open(&s, "/nonexistent/sysrq-trigger");
 	assert_int_equal(s.sysrq_fd, -1);
 }
 
-static void a_reboot_writes_to_the_trigger_and_tries_again_later(void **state)
+static void a_reboot_writes_to_the_trigger_and_tries_again_later(void **)
 {
 	struct self_fence s;
 	uint64_t next;
 
-	(void)state;
 	self_fence_open(&s, trigger);
 	assert_true(self_fence_step(&s, &only_sysrq, 1000) == UINT64_MAX);
 	self_fence_begin(&s, SELF_NOTHING, 1000);
@@ -153,27 +149,25 @@ static pid_t pretend(const char *name)
 	return pid;
 }
 
-static void a_process_is_found_by_its_name_alone(void **state)
+static void a_process_is_found_by_its_name_alone(void **)
 {
 	pid_t pid = pretend("qarbtest-found");
 
-	(void)state;
 	assert_int_equal(self_fence_find("qarbtest-found"), pid);
 	assert_int_equal(self_fence_find("qarbtest-foun"), 0);
 	(void)kill(pid, SIGKILL);
-	(void)waitpid(pid, NULL, 0);
+	(void)waitpid(pid, nullptr, 0);
 	assert_int_equal(self_fence_find("qarbtest-found"), 0);
 }
 
 /* Any user can start a process of any name.  Of one that cannot be dumped even the directory in
  * /proc is root's. */
-static void what_another_user_has_started_is_not_meant(void **state)
+static void what_another_user_has_started_is_not_meant(void **)
 {
 	int ends[2];
 	char byte;
 	pid_t pid;
 
-	(void)state;
 	if (geteuid() != 0)
 		skip_because("needs root, to become another user");
 	assert_int_equal(pipe(ends), 0);
@@ -190,13 +184,13 @@ static void what_another_user_has_started_is_not_meant(void **state)
 	assert_int_equal(read(ends[0], &byte, 1), 1);
 	assert_int_equal(self_fence_find("qarbtest-other"), 0);
 	(void)kill(pid, SIGKILL);
-	(void)waitpid(pid, NULL, 0);
+	(void)waitpid(pid, nullptr, 0);
 	(void)close(ends[0]);
 	(void)close(ends[1]);
 }
 
 /* An administrator may take rights from the unit: "not seen" must not become "gone". */
-static void a_process_is_found_without_the_right_to_trace_it(void **state)
+static void a_process_is_found_without_the_right_to_trace_it(void **)
 {
 	struct __user_cap_header_struct head = { .version = _LINUX_CAPABILITY_VERSION_3 };
 	struct __user_cap_data_struct data[2];
@@ -204,7 +198,6 @@ static void a_process_is_found_without_the_right_to_trace_it(void **state)
 	pid_t seeker;
 	int status = 1;
 
-	(void)state;
 	seeker = fork();
 	if (seeker == 0) {
 		if (syscall(SYS_capget, &head, data) != 0)
@@ -218,30 +211,28 @@ static void a_process_is_found_without_the_right_to_trace_it(void **state)
 	assert_int_equal(waitpid(seeker, &status, 0), seeker);
 	assert_int_equal(status, 0);
 	(void)kill(pid, SIGKILL);
-	(void)waitpid(pid, NULL, 0);
+	(void)waitpid(pid, nullptr, 0);
 }
 
-static void a_process_whose_owner_cannot_be_read_is_unknown(void **state)
+static void a_process_whose_owner_cannot_be_read_is_unknown(void **)
 {
 	pid_t pid = pretend("qarbtest-hidden");
 	int found;
 
-	(void)state;
 	(void)snprintf(forbidden, sizeof(forbidden), "/proc/%d/status", (int)pid);
 	found = self_fence_find("qarbtest-hidden");
 	forbidden[0] = 0;
 	(void)kill(pid, SIGKILL);
-	(void)waitpid(pid, NULL, 0);
+	(void)waitpid(pid, nullptr, 0);
 	assert_int_equal(found, SELF_FENCE_UNKNOWN);
 }
 
 /* Pacemaker may still run its services, so the stack must not count as stopped. */
-static void a_stop_that_cannot_see_the_processes_ends_in_a_reboot(void **state)
+static void a_stop_that_cannot_see_the_processes_ends_in_a_reboot(void **)
 {
 	const uint64_t end_ms = 1000 + only_sysrq.stop_timeout_ms;
 	struct self_fence s;
 
-	(void)state;
 	(void)snprintf(forbidden, sizeof(forbidden), "/proc");
 	self_fence_open(&s, trigger);
 	self_fence_begin(&s, SELF_STOP, 1000);
@@ -256,25 +247,23 @@ static void a_stop_that_cannot_see_the_processes_ends_in_a_reboot(void **state)
 	(void)close(s.sysrq_fd);
 }
 
-static void where_sbd_may_run_unseen_no_watchdog_is_armed(void **state)
+static void where_sbd_may_run_unseen_no_watchdog_is_armed(void **)
 {
 	struct watchdog w;
 	char why[160];
 
-	(void)state;
 	(void)snprintf(forbidden, sizeof(forbidden), "/proc");
 	assert_int_equal(watchdog_arm(&w, trigger, 5000, why, sizeof(why)), RC_REFUSED);
 	assert_string_equal(why, "cannot determine whether sbd runs on this node");
 }
 
 /* Only that of the host reboots by sysrq. */
-static void a_container_is_known_by_its_processes(void **state)
+static void a_container_is_known_by_its_processes(void **)
 {
 	pid_t inner;
 	pid_t pid;
 	int status = 1;
 
-	(void)state;
 	pid = fork();
 	if (pid == 0) {
 		if (unshare(CLONE_NEWPID) != 0)
@@ -290,21 +279,19 @@ static void a_container_is_known_by_its_processes(void **state)
 	assert_int_equal(status, 0);
 }
 
-static void in_a_container_the_trigger_is_not_opened(void **state)
+static void in_a_container_the_trigger_is_not_opened(void **)
 {
 	struct self_fence s;
 
-	(void)state;
-	self_fence_open(&s, NULL);
+	self_fence_open(&s, nullptr);
 	assert_int_equal(s.sysrq_fd, -1);
 }
 
-static void a_watchdog_that_is_none_is_refused_with_a_reason(void **state)
+static void a_watchdog_that_is_none_is_refused_with_a_reason(void **)
 {
 	struct watchdog w;
 	char why[160];
 
-	(void)state;
 	if (self_fence_find("sbd") != 0)
 		skip_because("sbd runs on this machine");
 	assert_int_equal(watchdog_arm(&w, "/nonexistent/watchdog", 5000, why, sizeof(why)),
@@ -319,46 +306,44 @@ static void a_watchdog_that_is_none_is_refused_with_a_reason(void **state)
 }
 
 /* Of two that feed one watchdog neither's silence would reset the node. */
-static void where_sbd_runs_no_watchdog_is_armed(void **state)
+static void where_sbd_runs_no_watchdog_is_armed(void **)
 {
 	pid_t pid = pretend("sbd");
 	struct watchdog w;
 	char why[160];
 
-	(void)state;
 	assert_int_equal(watchdog_arm(&w, trigger, 5000, why, sizeof(why)), RC_REFUSED);
 	assert_string_equal(why, "sbd is configured on this node and feeds its watchdog");
 	assert_int_equal(w.fd, -1);
 	(void)kill(pid, SIGKILL);
-	(void)waitpid(pid, NULL, 0);
+	(void)waitpid(pid, nullptr, 0);
 }
 
-static void the_holder_of_a_device_is_named(void **state)
+static void the_holder_of_a_device_is_named(void **)
 {
 	FILE *f = fopen(trigger, "re");
 	char name[PROC_NAME_SIZE];
 	char own[32] = "";
 	pid_t holder = fork();
 
-	(void)state;
 	if (holder == 0) {
 		(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
 		(void)pause();
 		_exit(0);
 	}
-	assert_true(f != NULL && holder > 0);
+	assert_true(f != nullptr && holder > 0);
 	(void)prctl(PR_GET_NAME, (unsigned long)own, 0, 0, 0);
 	assert_int_equal(proc_find_holder(trigger, "", name), holder);
 	assert_string_equal(name, own);
 	(void)kill(holder, SIGKILL);
-	(void)waitpid(holder, NULL, 0);
+	(void)waitpid(holder, nullptr, 0);
 	assert_int_equal(proc_find_holder(trigger, "", name), 0);
 	(void)fclose(f);
 }
 
 /* Hold a descriptor of a filesystem whose server hangs: a process that looks at the file
  * has to wait. */
-static _Noreturn void hold_what_hangs(const char *place, int ready)
+[[noreturn]] static void hold_what_hangs(const char *place, int ready)
 {
 	char options[64];
 	int fuse = open("/dev/fuse", O_RDWR | O_CLOEXEC);
@@ -367,7 +352,7 @@ static _Noreturn void hold_what_hangs(const char *place, int ready)
 	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
 	(void)snprintf(options, sizeof(options), "fd=%d,rootmode=40000,user_id=0,group_id=0", fuse);
 	if (fuse < 0 || unshare(CLONE_NEWNS) != 0 ||
-	    mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0 ||
+	    mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 ||
 	    mount("none", place, "fuse", MS_NOSUID | MS_NODEV, options) != 0 ||
 	    open(place, O_PATH | O_CLOEXEC) < 0)
 		error = errno;
@@ -378,7 +363,7 @@ static _Noreturn void hold_what_hangs(const char *place, int ready)
 }
 
 /* The supervisor looks for the holder, and nothing is started or rebooted while it waits. */
-static void a_file_that_hangs_does_not_hold_up_the_search_for_a_holder(void **state)
+static void a_file_that_hangs_does_not_hold_up_the_search_for_a_holder(void **)
 {
 	char place[] = "/tmp/qarb-hangs.XXXXXX";
 	int error = ECHILD; /* unless the holder says something else */
@@ -388,7 +373,6 @@ static void a_file_that_hangs_does_not_hold_up_the_search_for_a_holder(void **st
 	pid_t seeker;
 	int ends[2];
 
-	(void)state;
 	assert_non_null(mkdtemp(place));
 	assert_int_equal(pipe2(ends, O_CLOEXEC), 0);
 	holder = fork();
@@ -401,13 +385,13 @@ static void a_file_that_hangs_does_not_hold_up_the_search_for_a_holder(void **st
 		_exit(0);
 	}
 	for (int i = 0; i < 1500 && seeker > 0 && !ended; i++) {
-		ended = waitpid(seeker, NULL, WNOHANG) == seeker;
+		ended = waitpid(seeker, nullptr, WNOHANG) == seeker;
 		(void)usleep(20000);
 	}
 	(void)kill(holder, SIGKILL);
-	(void)waitpid(holder, NULL, 0);
+	(void)waitpid(holder, nullptr, 0);
 	if (seeker > 0 && !ended)
-		(void)waitpid(seeker, NULL, 0);
+		(void)waitpid(seeker, nullptr, 0);
 	(void)rmdir(place);
 	(void)close(ends[0]);
 	(void)close(ends[1]);
@@ -416,12 +400,11 @@ static void a_file_that_hangs_does_not_hold_up_the_search_for_a_holder(void **st
 	assert_true(ended);
 }
 
-static void a_power_off_that_hangs_becomes_a_reboot(void **state)
+static void a_power_off_that_hangs_becomes_a_reboot(void **)
 {
 	struct config reboots = only_sysrq;
 	struct self_fence s;
 
-	(void)state;
 	self_fence_open(&s, trigger);
 	reboots.evict_action_is_set = true;
 	self_fence_prefer_off(&s, &reboots);
@@ -467,8 +450,8 @@ int main(void)
 	};
 	struct shm *m = shm_create();
 
-	if (m == NULL)
+	if (m == nullptr)
 		return 1;
 	log_init(m, PROC_SUPERVISOR);
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -10,11 +10,10 @@
 #include "fixture_evict.h"
 #include "base/util.h"
 
-static void a_node_that_reads_its_poison_stops_casting_and_does_as_configured(void **state)
+static void a_node_that_reads_its_poison_stops_casting_and_does_as_configured(void **)
 {
 	struct lab *l = lab_evicting(2);
 
-	(void)state;
 	assert_int_equal(l->disk[0].poison_count, 1);
 	/* The path is back: the first complete read shows the poison. */
 	l->node[1].path = true;
@@ -30,12 +29,11 @@ static void a_node_that_reads_its_poison_stops_casting_and_does_as_configured(vo
 	free(l);
 }
 
-static void poison_by_hand_needs_no_vote_and_a_beat_of_ones_own(void **state)
+static void poison_by_hand_needs_no_vote_and_a_beat_of_ones_own(void **)
 {
 	static struct arb_status s;
 	struct lab *l = lab_of(2);
 
-	(void)state;
 	send_quorate(l, 0, false);
 	assert_int_equal(ask(l, 0, 1, EVICT_ASK_POISON), EVICT_GATE_SELF);
 	assert_int_equal(ask(l, 0, 2, EVICT_ASK_POISON), EVICT_GATE_OPEN);
@@ -53,12 +51,11 @@ static void poison_by_hand_needs_no_vote_and_a_beat_of_ones_own(void **state)
 	free(l);
 }
 
-static void on_loss_acts_once_after_the_vote_was_lost_for_long(void **state)
+static void on_loss_acts_once_after_the_vote_was_lost_for_long(void **)
 {
 	struct lab *l = lab_of(2);
 	struct event e = { .type = EVENT_CONFIG };
 
-	(void)state;
 	l->policy.on_loss = SELF_STOP;
 	e.u.policy = l->policy;
 	send_event(l, 1, &e);
@@ -76,12 +73,11 @@ static void on_loss_acts_once_after_the_vote_was_lost_for_long(void **state)
 	free(l);
 }
 
-static void on_loss_does_not_apply_to_a_node_that_never_had_the_vote_or_leaves(void **state)
+static void on_loss_does_not_apply_to_a_node_that_never_had_the_vote_or_leaves(void **)
 {
 	struct lab *l = lab_new(2);
 	struct event leave = { .type = EVENT_LEAVE };
 
-	(void)state;
 	l->policy.on_loss = SELF_REBOOT;
 	lab_start(l, 0, 101);
 	lab_view(l, 0, 5, all, 2);
@@ -98,13 +94,12 @@ static void on_loss_does_not_apply_to_a_node_that_never_had_the_vote_or_leaves(v
 	free(l);
 }
 
-static void a_watchdog_stays_armed_while_the_disk_shows_it(void **state)
+static void a_watchdog_stays_armed_while_the_disk_shows_it(void **)
 {
 	struct lab *l = lab_of(2);
 	struct event armed = { .type = EVENT_WATCHDOG };
 	struct event leave = { .type = EVENT_LEAVE };
 
-	(void)state;
 	armed.u.watchdog_ms = 6000;
 	send_event(l, 1, &armed);
 	lab_run(l, 200);
@@ -122,13 +117,12 @@ static void a_watchdog_stays_armed_while_the_disk_shows_it(void **state)
 	free(l);
 }
 
-static void the_watchdog_is_declared_and_taken_back_before_the_end(void **state)
+static void the_watchdog_is_declared_and_taken_back_before_the_end(void **)
 {
 	struct lab *l = lab_of(2);
 	struct event armed = { .type = EVENT_WATCHDOG };
 	struct event leave = { .type = EVENT_LEAVE };
 
-	(void)state;
 	armed.u.watchdog_ms = 6000;
 	send_event(l, 1, &armed);
 	lab_run(l, 200);
@@ -148,14 +142,13 @@ static void the_watchdog_is_declared_and_taken_back_before_the_end(void **state)
 }
 
 /* Other nodes use the lease in its slot to decide when it is dead. */
-static void a_longer_hold_feeds_the_watchdog_when_the_slot_publishes_it(void **state)
+static void a_longer_hold_feeds_the_watchdog_when_the_slot_publishes_it(void **)
 {
 	struct lab *l = lab_of(2);
 	struct one *n = &l->node[1];
 	struct event e = { .type = EVENT_CONFIG };
 	uint64_t until_ms;
 
-	(void)state;
 	until_ms = arb_alive_until_ms(&n->arb);
 	e.u.policy = l->policy;
 	e.u.policy.dead_ms *= 10;
@@ -173,11 +166,10 @@ static void a_longer_hold_feeds_the_watchdog_when_the_slot_publishes_it(void **s
 
 /* A node that fence_qarb calls dead was silent on most disks. So one of these disks shows the slot
  * that publishes this. */
-static void most_disks_that_show_no_watchdog_are_enough(void **state)
+static void most_disks_that_show_no_watchdog_are_enough(void **)
 {
 	static struct arb a;
 
-	(void)state;
 	a.policy.arbiter_count = 3;
 	a.agreed = true;
 	a.round.number = 5;
@@ -203,14 +195,13 @@ static void most_disks_that_show_no_watchdog_are_enough(void **state)
 }
 
 /* Of a node whose corosync has ended, too; not while this node does not read its disk. */
-static void at_work_is_whose_slot_is_seen_to_change(void **state)
+static void at_work_is_whose_slot_is_seen_to_change(void **)
 {
 	static struct arb_status s;
 	const struct peer_status *p = &s.disk[0].peer[1];
 	struct lab *l = lab_of(2);
 	struct event gone = { .type = EVENT_COROSYNC };
 
-	(void)state;
 	arb_report(&l->node[0].arb, l->now_ms, &s);
 	assert_true(p->live && p->at_work);
 	send_event(l, 1, &gone);
@@ -232,11 +223,10 @@ static void at_work_is_whose_slot_is_seen_to_change(void **state)
 }
 
 /* The ownership check that follows does not show yet what the slot publishes. */
-static void a_write_that_failed_takes_no_watchdog_back(void **state)
+static void a_write_that_failed_takes_no_watchdog_back(void **)
 {
 	static const enum event_type kind[] = { EVENT_WATCHDOG, EVENT_LEAVE };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(kind); i++) {
 		struct lab *l = lab_of(2);
 		struct event e = { .type = EVENT_WATCHDOG };
@@ -277,5 +267,5 @@ int main(void)
 		cmocka_unit_test(a_write_that_failed_takes_no_watchdog_back),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

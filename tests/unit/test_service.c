@@ -44,18 +44,16 @@ void __wrap_qdevice_socket_open(struct shm *shm, qb_loop_t *loop, const char *di
 
 static bool fails(const char *what)
 {
-	return failing != NULL && strcmp(failing, what) == 0;
+	return failing != nullptr && strcmp(failing, what) == 0;
 }
 
-enum rc __wrap_saved_cib_start(struct shm *shm)
+enum rc __wrap_saved_cib_start(struct shm *)
 {
-	(void)shm;
 	return RC_OK;
 }
 
-enum rc __wrap_corosync_thread_start(struct shm *shm)
+enum rc __wrap_corosync_thread_start(struct shm *)
 {
-	(void)shm;
 	if (fails("all"))
 		(void)raise(SIGKILL);
 	/* A log may block, and there is no vote without this. */
@@ -64,28 +62,23 @@ enum rc __wrap_corosync_thread_start(struct shm *shm)
 	return fails("thread") ? RC_AGAIN : RC_OK;
 }
 
-enum rc __wrap_ipc_server_open(struct shm *shm, void *loop)
+enum rc __wrap_ipc_server_open(struct shm *, void *)
 {
-	(void)shm;
-	(void)loop;
 	return fails("service") ? RC_AGAIN : RC_OK;
 }
 
 qb_loop_t *__wrap_qb_loop_create(void)
 {
-	return fails("loop") ? NULL : __real_qb_loop_create();
+	return fails("loop") ? nullptr : __real_qb_loop_create();
 }
 
 /* The service is ordered to end before it has any work. */
-void __wrap_qb_loop_run(qb_loop_t *loop)
+void __wrap_qb_loop_run(qb_loop_t *)
 {
-	(void)loop;
 }
 
-void __wrap_log_sink_open(bool foreground, bool debug)
+void __wrap_log_sink_open(bool, bool)
 {
-	(void)foreground;
-	(void)debug;
 }
 
 void __wrap_log_sink_write(enum log_level level, const char *text)
@@ -99,9 +92,8 @@ void __wrap_log_sink_close(void)
 {
 }
 
-void __wrap_flight_recorder_open(struct shm *shm)
+void __wrap_flight_recorder_open(struct shm *)
 {
-	(void)shm;
 }
 
 void __wrap_log_sink_save_blackbox(void)
@@ -113,13 +105,13 @@ void __wrap_qdevice_socket_open(struct shm *shm, qb_loop_t *loop, const char *di
 	(void)shm, (void)loop, (void)dir;
 }
 
-static int make_shm(void **state)
+static int make_shm(void **)
 {
-	(void)state;
 	m = shm_create();
-	log_text = mmap(NULL, LOG_SIZE, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-	failing = NULL;
-	if (m == NULL || log_text == MAP_FAILED)
+	log_text = mmap(nullptr, LOG_SIZE, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1,
+			0);
+	failing = nullptr;
+	if (m == nullptr || log_text == MAP_FAILED)
 		return -1;
 	m->life_fd = eventfd(0, EFD_CLOEXEC); /* never readable: the supervisor lives */
 	return m->life_fd >= 0 ? 0 : -1;
@@ -135,7 +127,7 @@ static void run_service(void)
 		service_run(m);
 		_exit(0);
 	}
-	assert_int_equal(waitpid(pid, NULL, 0), pid);
+	assert_int_equal(waitpid(pid, nullptr, 0), pid);
 }
 
 /* A line of the supervisor's, as it is when it starts the service once more. */
@@ -149,7 +141,7 @@ static unsigned count_of(const char *what)
 {
 	unsigned count = 0;
 
-	for (const char *at = log_text; (at = strstr(at, what)) != NULL; at++)
+	for (const char *at = log_text; (at = strstr(at, what)) != nullptr; at++)
 		count++;
 	return count;
 }
@@ -169,9 +161,8 @@ static void a_failed_start_is_logged_with_all_waiting_lines(void **state)
 }
 
 /* It is started each second, for as long as what it lacks is missing. */
-static void a_failed_start_is_logged_once_a_minute_and_counted(void **state)
+static void a_failed_start_is_logged_once_a_minute_and_counted(void **)
 {
-	(void)state;
 	failing = "thread";
 	for (int i = 0; i < 20; i++) {
 		supervisor_logs("process=qarbd-service pid=5 exit=0: started again");
@@ -181,25 +172,23 @@ static void a_failed_start_is_logged_once_a_minute_and_counted(void **state)
 	assert_int_equal(count_of("cannot start "), 1);
 	assert_int_equal(count_of("repeated"), 0);
 	/* Once it can start it goes on as always; at its end it logs the counts. */
-	failing = NULL;
+	failing = nullptr;
 	atomic_store(&m->ending, 1);
 	run_service();
 	assert_int_equal(count_of("qarbd-service-restarts=19"), 1);
 	assert_int_equal(count_of("failed-starts=19"), 1);
 }
 
-static void the_vote_does_not_wait_for_the_log(void **state)
+static void the_vote_does_not_wait_for_the_log(void **)
 {
-	(void)state;
 	failing = "no log";
 	supervisor_logs("process=qarbd-service pid=5 signal=9: started again");
 	run_service();
 	assert_int_equal(count_of("process=qarbd-service"), 1);
 }
 
-static void after_a_death_at_the_start_waiting_lines_are_logged_first(void **state)
+static void after_a_death_at_the_start_waiting_lines_are_logged_first(void **)
 {
-	(void)state;
 	failing = "all";
 	supervisor_logs("started");
 	run_service();
@@ -210,9 +199,8 @@ static void after_a_death_at_the_start_waiting_lines_are_logged_first(void **sta
 }
 
 /* Dropped lines are logged once, and not again by each service. */
-static void a_later_service_does_not_log_again_what_was_dropped(void **state)
+static void a_later_service_does_not_log_again_what_was_dropped(void **)
 {
-	(void)state;
 	atomic_store(&m->log_lines[PROC_VOTER].queue.dropped, 3);
 	atomic_store(&m->log_events.queue.dropped, 2);
 	atomic_store(&m->ending, 1);
@@ -229,7 +217,7 @@ static void decider_logs(enum log_event_id id, uint64_t b)
 	assert_true(queue_put(&m->log_events.queue, &r, sizeof(r)));
 }
 
-static void only_a_node_that_had_the_vote_logs_a_revocation(void **state)
+static void only_a_node_that_had_the_vote_logs_a_revocation(void **)
 {
 	static const struct {
 		enum log_event_id before;
@@ -241,7 +229,6 @@ static void only_a_node_that_had_the_vote_logs_a_revocation(void **state)
 		{ LOG_LEASE_CARRIED, { "N grant-revoked", "N vote-no" } },
 	};
 
-	(void)state;
 	atomic_store(&m->ending, 1);
 	decider_logs(LOG_VOTE_NO, REASON_NOT_GRANTED);
 	run_service();
@@ -258,11 +245,10 @@ static void only_a_node_that_had_the_vote_logs_a_revocation(void **state)
 	}
 }
 
-static void counts_are_an_error_only_if_an_error_was_counted(void **state)
+static void counts_are_an_error_only_if_an_error_was_counted(void **)
 {
 	static const enum log_event_id events[] = { LOG_READ_FAILED, LOG_DISK_OPENED };
 
-	(void)state;
 	atomic_store(&m->ending, 1);
 	for (size_t i = 0; i < ARRAY_SIZE(events); i++) {
 		decider_logs(events[i], 0);
@@ -273,9 +259,8 @@ static void counts_are_an_error_only_if_an_error_was_counted(void **state)
 	assert_int_equal(count_of("W repeated arbiter= within_s=60 disk-opened=1 "), 1);
 }
 
-static void each_change_is_logged_and_a_failing_check_is_counted(void **state)
+static void each_change_is_logged_and_a_failing_check_is_counted(void **)
 {
-	(void)state;
 	atomic_store(&m->ending, 1);
 	for (int i = 0; i < 3; i++) {
 		log_init(m, PROC_CHECKS);
@@ -306,5 +291,5 @@ int main(void)
 				       make_shm),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -34,9 +34,8 @@ static void set(struct cluster_state *f, struct node_serving s)
 	f->node[1].serving = s;
 }
 
-static int setup(void **state)
+static int setup(void **)
 {
-	(void)state;
 	memset(&serving, 0, sizeof(serving));
 	set(&saved, unjoined);
 	now_ms = HOUR_MS;
@@ -54,80 +53,71 @@ static int setup(void **state)
 		assert_int_equal(serving.now.weight, sum);                                         \
 	} while (0)
 
-static void a_cluster_without_pacemaker_is_not_judged(void **state)
+static void a_cluster_without_pacemaker_is_not_judged(void **)
 {
-	(void)state;
 	set(&saved, gone);
 	AFTER(HOUR_MS, gone, UNABLE_NO, 0);
 }
 
-static void a_new_bridge_waits_before_it_calls_pacemaker_stopped(void **state)
+static void a_new_bridge_waits_before_it_calls_pacemaker_stopped(void **)
 {
-	(void)state;
 	AFTER(SERVING_GRACE_MS - 1, gone, UNABLE_NO, 0);
 	AFTER(1, gone, UNABLE_STOPPED, 0);
 	AFTER(HOUR_MS, unjoined, UNABLE_STOPPED, 0);
 	AFTER(0, idle, UNABLE_NO, 0);
 }
 
-static void a_new_bridge_cannot_know_what_runs_in_maintenance(void **state)
+static void a_new_bridge_cannot_know_what_runs_in_maintenance(void **)
 {
-	(void)state;
 	saved.node[1].serving.unmanaged = true;
 	AFTER(HOUR_MS, gone, UNABLE_NO, 0);
 }
 
-static void a_restart_of_a_daemon_or_a_long_election_changes_nothing(void **state)
+static void a_restart_of_a_daemon_or_a_long_election_changes_nothing(void **)
 {
-	(void)state;
 	AFTER(0, busy, UNABLE_NO, 3);
 	AFTER(SERVING_GRACE_MS - 1, gone, UNABLE_NO, 3);
 	AFTER(HOUR_MS, unjoined, UNABLE_NO, 3);
 	AFTER(0, idle, UNABLE_NO, 0);
 }
 
-static void a_shutdown_counts_at_once_and_until_the_node_is_back(void **state)
+static void a_shutdown_counts_at_once_and_until_the_node_is_back(void **)
 {
 	struct node_serving leaving = busy;
 
-	(void)state;
 	leaving.unable = UNABLE_SHUTDOWN;
 	AFTER(0, leaving, UNABLE_SHUTDOWN, 3);
 	AFTER(SERVING_GRACE_MS - 1, unjoined, UNABLE_SHUTDOWN, 3);
 	AFTER(0, gone, UNABLE_STOPPED, 0);
 }
 
-static void a_node_with_only_clones_outlasts_a_crash_of_the_cib(void **state)
+static void a_node_with_only_clones_outlasts_a_crash_of_the_cib(void **)
 {
-	(void)state;
 	AFTER(0, idle, UNABLE_NO, 0);
 	AFTER(SERVING_GRACE_MS - 1, gone, UNABLE_NO, 0);
 	AFTER(1, gone, UNABLE_STOPPED, 0);
 }
 
-static void a_shutdown_outlasts_its_attribute(void **state)
+static void a_shutdown_outlasts_its_attribute(void **)
 {
 	const struct node_serving leaving = { .phase = CIBNODE_PROBED, .unable = UNABLE_SHUTDOWN };
 
-	(void)state;
 	AFTER(0, leaving, UNABLE_SHUTDOWN, 0);
 	AFTER(100, idle, UNABLE_NO, 0);
 	AFTER(0, gone, UNABLE_STOPPED, 0);
 }
 
-static void a_shutdown_that_was_not_seen_counts_later(void **state)
+static void a_shutdown_that_was_not_seen_counts_later(void **)
 {
-	(void)state;
 	AFTER(0, busy, UNABLE_NO, 3);
 	AFTER(SERVING_GRACE_MS, gone, UNABLE_STOPPED, 0);
 }
 
-static void services_outlast_a_stop_in_maintenance(void **state)
+static void services_outlast_a_stop_in_maintenance(void **)
 {
 	const struct node_serving unprobed = { .phase = CIBNODE_UNPROBED,
 					       .unable = UNABLE_MAINTENANCE };
 
-	(void)state;
 	AFTER(0, detached, UNABLE_NO, 3);
 	AFTER(HOUR_MS, gone, UNABLE_NO, 3);
 	AFTER(HOUR_MS, unjoined, UNABLE_NO, 3);
@@ -135,11 +125,10 @@ static void services_outlast_a_stop_in_maintenance(void **state)
 	AFTER(1, unprobed, UNABLE_MAINTENANCE, 0);
 }
 
-static void an_idle_node_that_is_stopped_in_maintenance_does_not_serve(void **state)
+static void an_idle_node_that_is_stopped_in_maintenance_does_not_serve(void **)
 {
 	const struct node_serving maintained = { .phase = CIBNODE_PROBED, .unmanaged = true };
 
-	(void)state;
 	AFTER(0, maintained, UNABLE_NO, 0);
 	AFTER(SERVING_GRACE_MS, gone, UNABLE_STOPPED, 0);
 }
@@ -161,5 +150,5 @@ int main(void)
 				       setup),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -9,7 +9,7 @@ static enum sighting seen_after_pause(uint64_t pause_ms)
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .disks = true });
 	struct sight sight;
 
-	cluster_cut(0, 0, NULL);
+	cluster_cut(0, 0, nullptr);
 	lab_run(l, pause_ms);
 	l->node[1].up = false;
 	paths[0][0].cut = false;
@@ -19,15 +19,13 @@ static enum sighting seen_after_pause(uint64_t pause_ms)
 	return sight.member[1].seen;
 }
 
-static void one_slow_round_does_not_hide_a_death(void **state)
+static void one_slow_round_does_not_hide_a_death(void **)
 {
-	(void)state;
 	assert_int_equal(seen_after_pause(700), SIGHTED_SILENT);
 }
 
-static void a_block_that_is_found_after_an_outage_may_be_of_any_age(void **state)
+static void a_block_that_is_found_after_an_outage_may_be_of_any_age(void **)
 {
-	(void)state;
 	assert_int_equal(seen_after_pause(1500), SIGHTED_ABSENT);
 }
 
@@ -38,5 +36,5 @@ int main(void)
 		cmocka_unit_test(a_block_that_is_found_after_an_outage_may_be_of_any_age),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

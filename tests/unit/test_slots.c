@@ -70,12 +70,11 @@ static uint32_t writes_of(const struct lab *l, uint32_t i, uint32_t slot)
 	return l->disk[slot].node_id == i + 1 ? (uint32_t)l->disk[slot].sequence : 0;
 }
 
-static void a_node_without_a_slot_writes_nothing(void **state)
+static void a_node_without_a_slot_writes_nothing(void **)
 {
 	struct lab *l = lab_running(3, 2, NODES_MAX);
 	static const struct slot blank;
 
-	(void)state;
 	lab_start(l, 2, 103);
 	run_without_flap(l, 3000, 2);
 	assert_true(lab_logged(&l->node[2], LOG_NO_SLOT));
@@ -84,11 +83,10 @@ static void a_node_without_a_slot_writes_nothing(void **state)
 	free(l);
 }
 
-static void a_node_added_to_the_list_gets_a_slot_and_the_vote_in_its_ring(void **state)
+static void a_node_added_to_the_list_gets_a_slot_and_the_vote_in_its_ring(void **)
 {
 	struct lab *l = lab_running(3, 2, NODES_MAX);
 
-	(void)state;
 	lab_start(l, 2, 103);
 	run_without_flap(l, 500, 2);
 	listed(l, 0, all, 3);
@@ -109,12 +107,11 @@ static void a_node_added_to_the_list_gets_a_slot_and_the_vote_in_its_ring(void *
 }
 
 /* The node's daemon may start an hour later: no decision waits for it. */
-static void a_node_that_was_added_and_never_came_holds_up_nobody(void **state)
+static void a_node_that_was_added_and_never_came_holds_up_nobody(void **)
 {
 	struct lab *l = lab_running(3, 2, NODES_MAX);
 	static const uint32_t second[] = { 2 };
 
-	(void)state;
 	listed(l, 0, all, 3);
 	listed(l, 1, all, 3);
 	run_without_flap(l, 300, 2);
@@ -128,12 +125,11 @@ static void a_node_that_was_added_and_never_came_holds_up_nobody(void **state)
 	free(l);
 }
 
-static void a_lone_node_that_got_its_slot_can_lead(void **state)
+static void a_lone_node_that_got_its_slot_can_lead(void **)
 {
 	struct lab *l = lab_running(3, 2, NODES_MAX);
 	static const uint32_t third[] = { 3 };
 
-	(void)state;
 	lab_start(l, 2, 103);
 	listed(l, 0, all, 3);
 	listed(l, 1, all, 3);
@@ -146,14 +142,13 @@ static void a_lone_node_that_got_its_slot_can_lead(void **state)
 	free(l);
 }
 
-static void a_slot_is_given_away_when_its_removed_owner_is_silent_for_x(void **state)
+static void a_slot_is_given_away_when_its_removed_owner_is_silent_for_x(void **)
 {
 	struct lab *l = lab_running(4, 3, 3);
 	static const uint32_t without[] = { 1, 2 };
 	struct timings t = timing_of(&l->policy);
 	uint64_t died_ms;
 
-	(void)state;
 	l->node[2].up = false;
 	died_ms = l->now_ms;
 	lab_start(l, 3, 104);
@@ -180,14 +175,13 @@ static void a_slot_is_given_away_when_its_removed_owner_is_silent_for_x(void **s
 
 /* The node has published that it does not cast, so no decision waits for its takeover time. But a
  * write of it may still land. */
-static void a_slot_is_not_given_away_before_a_late_write_could_have_landed(void **state)
+static void a_slot_is_not_given_away_before_a_late_write_could_have_landed(void **)
 {
 	struct lab *l = lab_running(4, 3, 3);
 	static const uint32_t without[] = { 1, 2 };
 	static const uint32_t third[] = { 3 };
 	uint64_t died_ms;
 
-	(void)state;
 	for (uint32_t i = 0; i < 2; i++)
 		lab_view(l, i, 6, without, 2);
 	lab_view(l, 2, 6, third, 1);
@@ -210,11 +204,10 @@ static void a_slot_is_not_given_away_before_a_late_write_could_have_landed(void 
 }
 
 /* The map that has the node was written but may yet be superseded. */
-static void a_node_writes_nothing_by_a_map_that_is_not_agreed_on(void **state)
+static void a_node_writes_nothing_by_a_map_that_is_not_agreed_on(void **)
 {
 	struct lab *l = lab_running(3, 2, NODES_MAX);
 
-	(void)state;
 	l->node[0].up = l->node[1].up = false;
 	for (uint32_t i = 0; i < 2; i++) {
 		if (l->disk[i].leading.counter == 0)
@@ -232,13 +225,12 @@ static void a_node_writes_nothing_by_a_map_that_is_not_agreed_on(void **state)
 	free(l);
 }
 
-static void a_decision_does_not_wait_for_a_node_that_was_just_added(void **state)
+static void a_decision_does_not_wait_for_a_node_that_was_just_added(void **)
 {
 	struct lab *l = lab_running(3, 2, NODES_MAX);
 	static const uint32_t first[] = { 1 };
 	static const uint32_t second[] = { 2 };
 
-	(void)state;
 	listed(l, 0, all, 3);
 	listed(l, 1, all, 3);
 	run_without_flap(l, 200, 2);
@@ -251,13 +243,12 @@ static void a_decision_does_not_wait_for_a_node_that_was_just_added(void **state
 	free(l);
 }
 
-static void a_removed_node_alone_is_not_granted(void **state)
+static void a_removed_node_alone_is_not_granted(void **)
 {
 	struct lab *l = lab_running(3, 3, NODES_MAX);
 	static const uint32_t rest[] = { 2, 3 };
 	static const uint32_t first[] = { 1 };
 
-	(void)state;
 	listed(l, 0, rest, 2);
 	l->node[1].up = l->node[2].up = false;
 	lab_run(l, 2200);
@@ -267,11 +258,10 @@ static void a_removed_node_alone_is_not_granted(void **state)
 	free(l);
 }
 
-static void a_removed_node_that_still_runs_keeps_its_slot(void **state)
+static void a_removed_node_that_still_runs_keeps_its_slot(void **)
 {
 	struct lab *l = lab_running(4, 3, 3);
 
-	(void)state;
 	lab_start(l, 3, 104);
 	for (uint32_t i = 0; i < 3; i++)
 		listed(l, i, with_four, 3);
@@ -286,11 +276,10 @@ static void a_removed_node_that_still_runs_keeps_its_slot(void **state)
 }
 
 /* A holder that is silent, and has not been replaced by a new grant, may still be counted. */
-static void the_slot_of_a_granted_node_is_not_given_away(void **state)
+static void the_slot_of_a_granted_node_is_not_given_away(void **)
 {
 	struct lab *l = lab_running(4, 3, 3);
 
-	(void)state;
 	l->node[2].up = false;
 	lab_start(l, 3, 104);
 	for (uint32_t i = 0; i < 2; i++)
@@ -327,12 +316,11 @@ static void third_is_back(struct lab *l)
 	assert_int_equal(lab_failure(l, 2), FAILURE_SLOT_TAKEN);
 }
 
-static void a_node_that_returns_after_its_slot_was_given_away_writes_nothing(void **state)
+static void a_node_that_returns_after_its_slot_was_given_away_writes_nothing(void **)
 {
 	struct lab *l = lab_running(4, 3, 3);
 	uint64_t sequence;
 
-	(void)state;
 	while (l->node[2].write_due)
 		lab_run(l, 1);
 	give_away_third(l);
@@ -343,11 +331,10 @@ static void a_node_that_returns_after_its_slot_was_given_away_writes_nothing(voi
 	free(l);
 }
 
-static void a_corrupt_slot_that_was_given_away_is_not_repaired_by_its_former_owner(void **state)
+static void a_corrupt_slot_that_was_given_away_is_not_repaired_by_its_former_owner(void **)
 {
 	struct lab *l = lab_running(4, 3, 3);
 
-	(void)state;
 	while (l->node[2].write_due)
 		lab_run(l, 1);
 	give_away_third(l);
@@ -358,12 +345,11 @@ static void a_corrupt_slot_that_was_given_away_is_not_repaired_by_its_former_own
 }
 
 /* Its first write failed, and it waited in vain for that write to land. */
-static void a_node_that_never_completed_a_beat_checks_its_slot_before_it_writes_again(void **state)
+static void a_node_that_never_completed_a_beat_checks_its_slot_before_it_writes_again(void **)
 {
 	struct lab *l = lab_running(4, 3, 3);
 	struct one *n = &l->node[2];
 
-	(void)state;
 	lab_start(l, 2, 203);
 	while (!n->write_due)
 		lab_run(l, 1);
@@ -393,11 +379,10 @@ static struct lab *lab_second_added_again(void)
 	return l;
 }
 
-static void a_node_gets_no_second_slot_while_the_first_shows_its_block(void **state)
+static void a_node_gets_no_second_slot_while_the_first_shows_its_block(void **)
 {
 	struct lab *l = lab_second_added_again();
 
-	(void)state;
 	assert_int_equal(l->node[0].arb.map.node_id[2], 3);
 	lab_start(l, 3, 104);
 	run_without_flap(l, 6000, 1);
@@ -406,25 +391,23 @@ static void a_node_gets_no_second_slot_while_the_first_shows_its_block(void **st
 	free(l);
 }
 
-static void a_node_gets_the_slot_back_that_still_shows_its_block(void **state)
+static void a_node_gets_the_slot_back_that_still_shows_its_block(void **)
 {
 	struct lab *l = lab_second_added_again();
 
-	(void)state;
 	listed(l, 0, all, 2);
 	run_without_flap(l, 3000, 1);
 	assert_int_equal(l->node[0].arb.map.node_id[1], 2);
 	free(l);
 }
 
-static void a_removed_node_alone_does_not_win_over_one_of_the_list(void **state)
+static void a_removed_node_alone_does_not_win_over_one_of_the_list(void **)
 {
 	struct lab *l = lab_running(3, 3, NODES_MAX);
 	static const uint32_t rest[] = { 2, 3 };
 	static const uint32_t first[] = { 1 };
 	static const uint32_t second[] = { 2 };
 
-	(void)state;
 	for (uint32_t i = 0; i < 3; i++)
 		listed(l, i, rest, 2);
 	run_without_flap(l, 500, 3);
@@ -439,11 +422,10 @@ static void a_removed_node_alone_does_not_win_over_one_of_the_list(void **state)
 }
 
 /* disk init wrote it: a slot that is blank now was lost, and may hide a ballot. */
-static void a_blank_slot_that_was_written_once_ends_the_beats(void **state)
+static void a_blank_slot_that_was_written_once_ends_the_beats(void **)
 {
 	struct lab *l = lab_running(2, 2, NODES_MAX);
 
-	(void)state;
 	l->node[1].up = false;
 	memset(&l->disk[1], 0, sizeof(l->disk[1]));
 	lab_run(l, 1000);
@@ -452,11 +434,10 @@ static void a_blank_slot_that_was_written_once_ends_the_beats(void **state)
 	free(l);
 }
 
-static void a_given_slot_that_went_blank_again_ends_the_beats(void **state)
+static void a_given_slot_that_went_blank_again_ends_the_beats(void **)
 {
 	struct lab *l = lab_running(3, 2, NODES_MAX);
 
-	(void)state;
 	lab_start(l, 2, 103);
 	listed(l, 0, all, 3);
 	listed(l, 1, all, 3);
@@ -497,5 +478,5 @@ int main(void)
 		cmocka_unit_test(a_given_slot_that_went_blank_again_ends_the_beats),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

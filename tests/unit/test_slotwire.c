@@ -12,13 +12,12 @@
 #include "tests/tools/layout/slot.h"
 
 /* A decision ahead makes the block one of format 2; nothing else does. */
-static void a_block_has_the_oldest_format_that_can_hold_it(void **state)
+static void a_block_has_the_oldest_format_that_can_hold_it(void **)
 {
 	uint8_t block[SLOTWIRE_SIZE];
 	struct slot s;
 	struct slot again;
 
-	(void)state;
 	fixture_uuid(uuid);
 	initial_slot(&s);
 	s.reads = READS_AHEAD;
@@ -34,13 +33,12 @@ static void a_block_has_the_oldest_format_that_can_hold_it(void **state)
 }
 
 /* A release that knows one store alone must not take a part for the whole. */
-static void blocks_of_several_stores_have_format_2(void **state)
+static void blocks_of_several_stores_have_format_2(void **)
 {
 	uint8_t block[SLOTWIRE_SIZE];
 	struct slot s;
 	struct slot again;
 
-	(void)state;
 	fixture_uuid(uuid);
 	of_three_stores(&s);
 	slotwire_encode(&s, uuid, SLOT, 0, block);
@@ -68,11 +66,10 @@ static void is_read_back(const struct slot *s)
 	assert_memory_equal(s, &back, sizeof(*s));
 }
 
-static void a_map_may_have_free_slots_between_used_ones(void **state)
+static void a_map_may_have_free_slots_between_used_ones(void **)
 {
 	struct slot s;
 
-	(void)state;
 	initial_slot(&s);
 	s.value.map.count = 4;
 	s.value.map.node_id[0] = 0;
@@ -81,24 +78,22 @@ static void a_map_may_have_free_slots_between_used_ones(void **state)
 	is_read_back(&s);
 }
 
-static void a_revocation_keeps_the_host_lives_of_who_is_pending(void **state)
+static void a_revocation_keeps_the_host_lives_of_who_is_pending(void **)
 {
 	struct slot s;
 
-	(void)state;
 	initial_slot(&s);
 	s.value.grant.host_life[0] = 8;
 	s.value.grant.host_life[1] = 9;
 	is_read_back(&s);
 }
 
-static void the_fullest_slot_is_read_back_to_the_last_byte(void **state)
+static void the_fullest_slot_is_read_back_to_the_last_byte(void **)
 {
 	uint8_t block[SLOTWIRE_SIZE];
 	struct slot s;
 	struct slot back;
 
-	(void)state;
 	fixture_slot(&s);
 	worst_block(block);
 	memset(&back, 0xff, sizeof(back));
@@ -108,13 +103,12 @@ static void the_fullest_slot_is_read_back_to_the_last_byte(void **state)
 	assert_true(back.poison[15].node_id == fixture_u32(531));
 }
 
-static void the_encoder_writes_every_byte(void **state)
+static void the_encoder_writes_every_byte(void **)
 {
 	uint8_t a[SLOTWIRE_SIZE];
 	uint8_t b[SLOTWIRE_SIZE];
 	struct slot s;
 
-	(void)state;
 	fixture_uuid(uuid);
 	initial_slot(&s);
 	memset(a, 0, sizeof(a));
@@ -124,13 +118,12 @@ static void the_encoder_writes_every_byte(void **state)
 	assert_memory_equal(a, b, sizeof(a));
 }
 
-static void the_encoder_drops_what_lies_after_a_count_or_outside_a_set(void **state)
+static void the_encoder_drops_what_lies_after_a_count_or_outside_a_set(void **)
 {
 	uint8_t clean[SLOTWIRE_SIZE];
 	uint8_t dirty[SLOTWIRE_SIZE];
 	struct slot s;
 
-	(void)state;
 	fixture_uuid(uuid);
 	initial_slot(&s);
 	slotwire_encode(&s, uuid, SLOT, 0, clean);
@@ -143,14 +136,13 @@ static void the_encoder_drops_what_lies_after_a_count_or_outside_a_set(void **st
 	assert_memory_equal(clean, dirty, sizeof(clean));
 }
 
-static void golden_images_are_what_is_written_and_read(void **state)
+static void golden_images_are_what_is_written_and_read(void **)
 {
 	uint8_t golden[2 * SLOTWIRE_SIZE];
 	uint8_t made[2 * SLOTWIRE_SIZE];
 	struct slot s;
 	struct slot back;
 
-	(void)state;
 	fixture_uuid(uuid);
 	assert_true(fixture_golden("slot-worst.img", golden, sizeof(golden)));
 	fixture_slot(&s);
@@ -176,13 +168,12 @@ static void golden_images_are_what_is_written_and_read(void **state)
 	assert_memory_equal(&s, &back, sizeof(s));
 }
 
-static void a_golden_block_of_format_2_is_read_and_written_again(void **state)
+static void a_golden_block_of_format_2_is_read_and_written_again(void **)
 {
 	uint8_t golden[2 * SLOTWIRE_SIZE];
 	uint8_t block[SLOTWIRE_SIZE];
 	struct slot s;
 
-	(void)state;
 	assert_true(fixture_golden("slot-ahead.img", golden, sizeof(golden)));
 	fixture_uuid(uuid);
 	assert_int_equal(slotwire_decode(golden, uuid, 0, 0, &s), RC_OK);
@@ -207,5 +198,5 @@ int main(void)
 		cmocka_unit_test(golden_images_are_what_is_written_and_read),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

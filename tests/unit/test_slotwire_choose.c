@@ -14,14 +14,13 @@
 #include "wire/headwire.h"
 
 /* Copy 1 is written first, copy 0 when that is complete. */
-static void a_slot_whose_first_write_tears_is_blank_as_before(void **state)
+static void a_slot_whose_first_write_tears_is_blank_as_before(void **)
 {
-	uint8_t copies[2 * SLOTWIRE_SIZE] = { 0 };
+	uint8_t copies[2 * SLOTWIRE_SIZE] = {};
 	struct slot_read out;
 	uint64_t fingerprint;
 	struct slot s;
 
-	(void)state;
 	assert_true(slotwire_blank(copies));
 	fixture_slot(&s);
 	slotwire_encode(&s, uuid, SLOT, 1, copies + SLOTWIRE_SIZE);
@@ -45,14 +44,13 @@ static void pair(uint8_t *copies, uint64_t sequence_0, uint64_t sequence_1)
 	slotwire_encode(&s, uuid, SLOT, 1, copies + SLOTWIRE_SIZE);
 }
 
-static void nothing_is_chosen_when_no_copy_verifies(void **state)
+static void nothing_is_chosen_when_no_copy_verifies(void **)
 {
 	uint8_t copies[2 * SLOTWIRE_SIZE];
-	uint8_t zero[sizeof(struct slot)] = { 0 };
+	uint8_t zero[sizeof(struct slot)] = {};
 	struct slot_read out;
 	uint64_t fingerprint;
 
-	(void)state;
 	pair(copies, 7, 8);
 	copies[1000] ^= 1;
 	copies[SLOTWIRE_SIZE] ^= 1;
@@ -62,13 +60,12 @@ static void nothing_is_chosen_when_no_copy_verifies(void **state)
 	assert_memory_equal(&out.slot, zero, sizeof(zero));
 }
 
-static void the_older_copy_is_chosen_when_the_newer_is_torn(void **state)
+static void the_older_copy_is_chosen_when_the_newer_is_torn(void **)
 {
 	uint8_t copies[2 * SLOTWIRE_SIZE];
 	struct slot_read out;
 	uint64_t fingerprint;
 
-	(void)state;
 	pair(copies, 7, 8);
 	copies[SLOTWIRE_SIZE + 4000] ^= 0x80;
 	assert_int_equal(slotwire_choose(copies, uuid, SLOT, &out, &fingerprint), RC_PARTIAL);
@@ -77,13 +74,12 @@ static void the_older_copy_is_chosen_when_the_newer_is_torn(void **state)
 	assert_int_equal(out.slot.sequence, 7);
 }
 
-static void a_copy_with_a_right_sum_and_a_wrong_value_is_not_chosen(void **state)
+static void a_copy_with_a_right_sum_and_a_wrong_value_is_not_chosen(void **)
 {
 	uint8_t copies[2 * SLOTWIRE_SIZE];
 	struct slot_read out;
 	uint64_t fingerprint;
 
-	(void)state;
 	pair(copies, 9, 8);
 	copies[AT_STATE] = 200;
 	seal(copies);
@@ -92,21 +88,20 @@ static void a_copy_with_a_right_sum_and_a_wrong_value_is_not_chosen(void **state
 	assert_int_equal(out.slot.sequence, 8);
 }
 
-static void copies_in_each_others_place_are_not_chosen(void **state)
+static void copies_in_each_others_place_are_not_chosen(void **)
 {
 	uint8_t copies[2 * SLOTWIRE_SIZE];
 	uint8_t swapped[2 * SLOTWIRE_SIZE];
 	struct slot_read out;
 	uint64_t fingerprint;
 
-	(void)state;
 	pair(copies, 7, 8);
 	memcpy(swapped, copies + SLOTWIRE_SIZE, SLOTWIRE_SIZE);
 	memcpy(swapped + SLOTWIRE_SIZE, copies, SLOTWIRE_SIZE);
 	assert_int_equal(slotwire_choose(swapped, uuid, SLOT, &out, &fingerprint), RC_MISDIRECTED);
 }
 
-static void the_newest_of_two_good_copies_is_chosen(void **state)
+static void the_newest_of_two_good_copies_is_chosen(void **)
 {
 	static const struct {
 		uint64_t sequence[2];
@@ -122,7 +117,6 @@ static void the_newest_of_two_good_copies_is_chosen(void **state)
 	struct slot_read out;
 	uint64_t fingerprint;
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		pair(copies, table[i].sequence[0], table[i].sequence[1]);
 		assert_int_equal(slotwire_choose(copies, uuid, SLOT, &out, &fingerprint), RC_OK);
@@ -132,40 +126,38 @@ static void the_newest_of_two_good_copies_is_chosen(void **state)
 	}
 }
 
-static void fingerprint_shows_any_change_of_either_copy(void **state)
+static void fingerprint_shows_any_change_of_either_copy(void **)
 {
 	uint8_t copies[2 * SLOTWIRE_SIZE];
 	struct slot_read out;
 	uint64_t first;
 	uint64_t again;
 
-	(void)state;
 	pair(copies, 7, 8);
-	(void)!slotwire_choose(copies, uuid, SLOT, &out, &first);
+	(void)slotwire_choose(copies, uuid, SLOT, &out, &first);
 	for (size_t at = 0; at < sizeof(copies); at += 1) {
 		copies[at] ^= 0x11;
-		(void)!slotwire_choose(copies, uuid, SLOT, &out, &again);
+		(void)slotwire_choose(copies, uuid, SLOT, &out, &again);
 		assert_true(first != again);
 		copies[at] ^= 0x11;
 	}
-	(void)!slotwire_choose(copies, uuid, SLOT, &out, &again);
+	(void)slotwire_choose(copies, uuid, SLOT, &out, &again);
 	assert_true(first == again);
 	/* A whole other good block in copy 0, and then in copy 1. */
 	pair(copies, 9, 8);
-	(void)!slotwire_choose(copies, uuid, SLOT, &out, &again);
+	(void)slotwire_choose(copies, uuid, SLOT, &out, &again);
 	assert_true(first != again);
 	pair(copies, 7, 10);
-	(void)!slotwire_choose(copies, uuid, SLOT, &out, &again);
+	(void)slotwire_choose(copies, uuid, SLOT, &out, &again);
 	assert_true(first != again);
 }
 
-static void the_mark_that_release_0_5_0_wrote_is_read(void **state)
+static void the_mark_that_release_0_5_0_wrote_is_read(void **)
 {
 	FILE *disk = fopen("tests/golden/stored/0.5.0/marked-disk", "rb");
 	uint8_t head[HEADWIRE_SLOT_OFFSET], copies[SLOTWIRE_COPIES * SLOTWIRE_SIZE];
 	struct disk_header header;
 
-	(void)state;
 	assert_non_null(disk);
 	assert_int_equal(fread(head, sizeof(head), 1, disk), 1);
 	assert_int_equal(headwire_decode(head, 0, &header), RC_OK);
@@ -195,5 +187,5 @@ int main(void)
 		cmocka_unit_test(the_mark_that_release_0_5_0_wrote_is_read),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -12,21 +12,19 @@
 #include "fixture_slotwire.h"
 #include "tests/tools/layout/slot.h"
 
-static void rejects_a_block_of_zeros(void **state)
+static void rejects_a_block_of_zeros(void **)
 {
-	uint8_t block[SLOTWIRE_SIZE] = { 0 };
+	uint8_t block[SLOTWIRE_SIZE] = {};
 	struct slot s;
 
-	(void)state;
 	assert_int_equal(decode(block, &s), RC_BADMAGIC);
 }
 
-static void rejects_every_single_flipped_bit(void **state)
+static void rejects_every_single_flipped_bit(void **)
 {
 	uint8_t block[SLOTWIRE_SIZE];
 	struct slot s;
 
-	(void)state;
 	worst_block(block);
 	for (size_t bit = 0; bit < (size_t)8 * SLOTWIRE_SIZE; bit++) {
 		block[bit / 8] ^= (uint8_t)(1 << bit % 8);
@@ -36,13 +34,12 @@ static void rejects_every_single_flipped_bit(void **state)
 	assert_int_equal(decode(block, &s), RC_OK);
 }
 
-static void rejects_a_block_torn_at_any_sector(void **state)
+static void rejects_a_block_torn_at_any_sector(void **)
 {
 	uint8_t old[SLOTWIRE_SIZE];
 	uint8_t torn[SLOTWIRE_SIZE];
 	struct slot s;
 
-	(void)state;
 	fixture_slot(&s);
 	fixture_uuid(uuid);
 	s.sequence = 1;
@@ -58,52 +55,48 @@ static void rejects_a_block_torn_at_any_sector(void **state)
 	}
 }
 
-static void rejects_block_of_another_slot(void **state)
+static void rejects_block_of_another_slot(void **)
 {
 	uint8_t block[SLOTWIRE_SIZE];
 	struct slot s;
 
-	(void)state;
 	worst_block(block);
 	assert_int_equal(slotwire_decode(block, uuid, SLOT + 1, 0, &s), RC_MISDIRECTED);
 }
 
-static void rejects_block_of_the_other_copy(void **state)
+static void rejects_block_of_the_other_copy(void **)
 {
 	uint8_t block[SLOTWIRE_SIZE];
 	struct slot s;
 
-	(void)state;
 	worst_block(block);
 	assert_int_equal(slotwire_decode(block, uuid, SLOT, 1, &s), RC_MISDIRECTED);
 }
 
-static void rejects_block_of_another_disk(void **state)
+static void rejects_block_of_another_disk(void **)
 {
 	uint8_t block[SLOTWIRE_SIZE];
 	uint8_t other[UUID_SIZE];
 	struct slot s;
 
-	(void)state;
 	worst_block(block);
 	memcpy(other, uuid, UUID_SIZE);
 	other[UUID_SIZE - 1] ^= 1;
 	assert_int_equal(slotwire_decode(block, other, SLOT, 0, &s), RC_BADUUID);
 }
 
-static void rejects_another_format_version(void **state)
+static void rejects_another_format_version(void **)
 {
 	uint8_t block[SLOTWIRE_SIZE];
 	struct slot s;
 
-	(void)state;
 	worst_block(block);
 	bytes_store_u32(block + AT_VERSION, SLOTWIRE_VERSION + 1);
 	seal(block);
 	assert_int_equal(decode(block, &s), RC_BADVERSION);
 }
 
-static void rejects_stores_that_no_release_writes(void **state)
+static void rejects_stores_that_no_release_writes(void **)
 {
 	static const struct {
 		size_t at;
@@ -117,7 +110,6 @@ static void rejects_stores_that_no_release_writes(void **state)
 	uint8_t block[SLOTWIRE_SIZE];
 	struct slot s;
 
-	(void)state;
 	fixture_uuid(uuid);
 	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 		of_three_stores(&s);
@@ -130,7 +122,7 @@ static void rejects_stores_that_no_release_writes(void **state)
 }
 
 /* Content that a later release adds to format 2 is not ignored. */
-static void rejects_a_block_of_format_2_that_holds_more(void **state)
+static void rejects_a_block_of_format_2_that_holds_more(void **)
 {
 	static const struct {
 		size_t at;
@@ -143,7 +135,6 @@ static void rejects_a_block_of_format_2_that_holds_more(void **state)
 	uint8_t block[SLOTWIRE_SIZE];
 	struct slot s;
 
-	(void)state;
 	fixture_uuid(uuid);
 	for (size_t i = 0; i < ARRAY_SIZE(more); i++) {
 		initial_slot(&s);
@@ -156,7 +147,7 @@ static void rejects_a_block_of_format_2_that_holds_more(void **state)
 	}
 }
 
-static void rejects_values_out_of_range_although_the_sum_is_right(void **state)
+static void rejects_values_out_of_range_although_the_sum_is_right(void **)
 {
 	static const struct {
 		size_t at;
@@ -197,7 +188,6 @@ static void rejects_values_out_of_range_although_the_sum_is_right(void **state)
 	struct slot s;
 	struct slot before;
 
-	(void)state;
 	memset(&s, 0x5a, sizeof(s));
 	before = s;
 	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
@@ -213,12 +203,11 @@ static void rejects_values_out_of_range_although_the_sum_is_right(void **state)
 	}
 }
 
-static void rejects_a_map_that_names_a_node_twice(void **state)
+static void rejects_a_map_that_names_a_node_twice(void **)
 {
 	uint8_t block[SLOTWIRE_SIZE];
 	struct slot s;
 
-	(void)state;
 	worst_block(block);
 	memcpy(block + AT_MAP + 8, block + AT_MAP + 8 + 4 * 63, 4);
 	seal(block);
@@ -241,5 +230,5 @@ int main(void)
 		cmocka_unit_test(rejects_a_map_that_names_a_node_twice),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -13,13 +13,12 @@
 #include "sys/smallfile.h"
 
 /* On a witness, "web.id.new" is the disk that is being initialised for the cluster "web.id". */
-static void replacing_a_file_leaves_the_new_disk_of_another_cluster_alone(void **state)
+static void replacing_a_file_leaves_the_new_disk_of_another_cluster_alone(void **)
 {
 	char path[] = "/tmp/qarb-smallfile.XXXXXX";
 	char id[8] = "", disk[8] = "";
 	int dir;
 
-	(void)state;
 	assert_non_null(mkdtemp(path));
 	dir = open(path, O_RDONLY | O_DIRECTORY);
 	assert_true(smallfile_replace(dir, "web.id.new", "disk", 0600));
@@ -40,5 +39,5 @@ int main(void)
 		cmocka_unit_test(replacing_a_file_leaves_the_new_disk_of_another_cluster_alone),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

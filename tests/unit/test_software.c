@@ -26,7 +26,7 @@ static const char *report(const char *resources)
 	return text;
 }
 
-static void the_states_of_units_are_passed_on(void **state)
+static void the_states_of_units_are_passed_on(void **)
 {
 	static const struct {
 		const char *resources, *systemctl, *expected;
@@ -39,11 +39,10 @@ static void the_states_of_units_are_passed_on(void **state)
 		{ "<primitive id='web' class='lsb' type='qarb-none'/>", "", "lacks web\n" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		program_replace("systemctl", rows[i].systemctl);
 		assert_string_equal(report(rows[i].resources), rows[i].expected);
-		program_replace("systemctl", NULL);
+		program_replace("systemctl", nullptr);
 	}
 }
 
@@ -53,5 +52,5 @@ int main(void)
 		cmocka_unit_test(the_states_of_units_are_passed_on),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

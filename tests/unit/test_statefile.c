@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <setjmp.h>
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -15,18 +14,16 @@
 
 static char directory[64];
 
-static int make_folder(void **state)
+static int make_folder(void **)
 {
-	(void)state;
 	(void)snprintf(directory, sizeof(directory), "/tmp/qarb-statefile.XXXXXX");
-	return mkdtemp(directory) == NULL ? -1 : 0;
+	return mkdtemp(directory) == nullptr ? -1 : 0;
 }
 
-static int remove_folder(void **state)
+static int remove_folder(void **)
 {
 	char path[128];
 
-	(void)state;
 	(void)snprintf(path, sizeof(path), "%s/configured", directory);
 	(void)unlink(path);
 	return rmdir(directory);
@@ -40,9 +37,8 @@ static bool holds(const char *dir, const char *text)
 	       strcmp(line, text) == 0;
 }
 
-static void the_last_line_is_read_back(void **state)
+static void the_last_line_is_read_back(void **)
 {
-	(void)state;
 	assert_false(holds(directory, "one"));
 	assert_int_equal(statefile_write(directory, "configured", "one"), RC_OK);
 	assert_true(holds(directory, "one"));
@@ -54,17 +50,15 @@ static void the_last_line_is_read_back(void **state)
 	assert_true(holds(directory, "two"));
 }
 
-static void an_empty_line_is_read_back(void **state)
+static void an_empty_line_is_read_back(void **)
 {
-	(void)state;
 	assert_int_equal(statefile_write(directory, "configured", ""), RC_OK);
 	assert_true(holds(directory, ""));
 	assert_false(holds(directory, "one"));
 }
 
-static void a_failed_write_is_reported(void **state)
+static void a_failed_write_is_reported(void **)
 {
-	(void)state;
 	assert_int_equal(statefile_write("/nonexistent/directory", "configured", "one"), RC_IO);
 	assert_false(holds("/nonexistent/directory", "one"));
 }
@@ -79,5 +73,5 @@ int main(void)
 		cmocka_unit_test(a_failed_write_is_reported),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -6,9 +6,8 @@
 static const uint32_t first[] = { 1 };
 static const uint32_t both[] = { 1, 2 };
 
-static void a_daemon_without_corosync_and_arbiters_shows_what_it_waits_for(void **state)
+static void a_daemon_without_corosync_and_arbiters_shows_what_it_waits_for(void **)
 {
-	(void)state;
 	memset(&shown, 0, sizeof(shown));
 	shown.type = IPC_STATUS;
 	shown.status.arb.node_id = 7;
@@ -18,9 +17,8 @@ static void a_daemon_without_corosync_and_arbiters_shows_what_it_waits_for(void 
 	assert_printed("warning: no arbiter is configured");
 }
 
-static void another_device_in_the_place_of_ours_is_named(void **state)
+static void another_device_in_the_place_of_ours_is_named(void **)
 {
-	(void)state;
 	memset(&shown, 0, sizeof(shown));
 	shown.type = IPC_STATUS;
 	shown.status.arb.host_life = 1;
@@ -44,7 +42,7 @@ static void another_device_in_the_place_of_ours_is_named(void **state)
 	assert_not_printed("Qdevice");
 }
 
-static void a_quorum_that_has_wrapped_around_is_an_error(void **state)
+static void a_quorum_that_has_wrapped_around_is_an_error(void **)
 {
 	static const struct {
 		uint32_t quorum, expected;
@@ -54,24 +52,22 @@ static void a_quorum_that_has_wrapped_around_is_an_error(void **state)
 		{ 0, 511, true }, { 44, 599, true }, { 2, 4, true },
 	};
 
-	(void)state;
 	memset(&shown, 0, sizeof(shown));
 	shown.type = IPC_STATUS;
 	shown.status.arb.host_life = 1;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		shown.status.quorum_votes = table[i].quorum;
 		shown.status.expected_votes = table[i].expected;
-		assert_int_equal(call(show, "show", NULL), 0);
+		assert_int_equal(call(show, "show", nullptr), 0);
 		(table[i].error ? assert_printed
 				: assert_not_printed)("error: corosync's quorum is ");
 	}
 }
 
-static void a_member_that_cannot_cast_is_named_with_its_reason(void **state)
+static void a_member_that_cannot_cast_is_named_with_its_reason(void **)
 {
 	struct lab *l = lab_new(2);
 
-	(void)state;
 	ring_of_all(l, 5);
 	l->node[1].path = false;
 	lab_run(l, 3000);
@@ -92,11 +88,10 @@ static void a_member_that_cannot_cast_is_named_with_its_reason(void **state)
 	free(l);
 }
 
-static void a_member_where_nothing_runs_is_impaired_too(void **state)
+static void a_member_where_nothing_runs_is_impaired_too(void **)
 {
 	struct lab *l = lab_new(2);
 
-	(void)state;
 	lab_start(l, 0, 101);
 	lab_view(l, 0, 5, both, 2);
 	lab_run(l, 6000);
@@ -106,11 +101,10 @@ static void a_member_where_nothing_runs_is_impaired_too(void **state)
 	free(l);
 }
 
-static void a_lone_start_shows_whom_it_waits_for_and_how_long(void **state)
+static void a_lone_start_shows_whom_it_waits_for_and_how_long(void **)
 {
 	struct lab *l = lab_new(2);
 
-	(void)state;
 	lab_start(l, 0, 101);
 	lab_view(l, 0, 5, first, 1);
 	lab_run(l, 500);
@@ -137,11 +131,10 @@ static void a_lone_start_shows_whom_it_waits_for_and_how_long(void **state)
 }
 
 /* Without the warning, the next restart of qarbd loses the vote by surprise. */
-static void a_refused_configuration_is_reported(void **state)
+static void a_refused_configuration_is_reported(void **)
 {
 	struct lab *l = lab_ring_of_two();
 
-	(void)state;
 	ask(l, 0, IPC_STATUS);
 	shown.status.config_refused = true;
 	show_all_forms();
@@ -150,11 +143,10 @@ static void a_refused_configuration_is_reported(void **state)
 	free(l);
 }
 
-static void a_witness_that_fails_is_shown_with_the_reason(void **state)
+static void a_witness_that_fails_is_shown_with_the_reason(void **)
 {
 	struct lab *l = lab_ring_of_two();
 
-	(void)state;
 	ask(l, 0, IPC_STATUS);
 	shown.status.arb.disk[0].phase = DISK_CLOSED;
 	shown.status.disk[0].rc = RC_NOTFOUND;
@@ -183,13 +175,12 @@ static void a_witness_that_fails_is_shown_with_the_reason(void **state)
 }
 
 /* An administrator who cancels the wait must know that the list of names is not complete. */
-static void nodes_that_have_no_room_are_counted(void **state)
+static void nodes_that_have_no_room_are_counted(void **)
 {
 	unsigned named = 0;
 	unsigned more = 0;
 	char *at;
 
-	(void)state;
 	memset(&shown, 0, sizeof(shown));
 	shown.type = IPC_STATUS;
 	shown.status.arb.host_life = 1;
@@ -202,12 +193,12 @@ static void nodes_that_have_no_room_are_counted(void **state)
 			       i);
 	}
 	show_all_forms();
-	assert_int_equal(call(show, "show", NULL), 0);
+	assert_int_equal(call(show, "show", nullptr), 0);
 	assert_printed("quorum.cancel_wait_for_all u8 1'");
 	at = strstr(out, "missing: ");
 	assert_non_null(at);
 	at[strcspn(at, "\n")] = 0;
-	for (const char *p = strchr(at, '('); p != NULL; p = strchr(p + 1, '('))
+	for (const char *p = strchr(at, '('); p != nullptr; p = strchr(p + 1, '('))
 		named++;
 	at = strstr(at, ".cluster) and ");
 	assert_non_null(at);
@@ -215,11 +206,10 @@ static void nodes_that_have_no_room_are_counted(void **state)
 	assert_int_equal(named + more, 40);
 }
 
-static void another_configuration_and_a_disk_of_its_own_are_reported(void **state)
+static void another_configuration_and_a_disk_of_its_own_are_reported(void **)
 {
 	struct lab *l = lab_new(2);
 
-	(void)state;
 	l->policy.hash = 0x1234;
 	lab_start(l, 0, 101);
 	l->policy.hash = 0x9999;
@@ -242,12 +232,11 @@ static void another_configuration_and_a_disk_of_its_own_are_reported(void **stat
 	free(l);
 }
 
-static void a_qarbd_without_corosync_is_not_called_dead(void **state)
+static void a_qarbd_without_corosync_is_not_called_dead(void **)
 {
 	struct event gone = { .type = EVENT_COROSYNC };
 	struct lab *l = lab_new(2);
 
-	(void)state;
 	ring_of_all(l, 5);
 	lab_step(l, &l->node[1], &gone);
 	lab_view(l, 0, 9, first, 1);
@@ -265,12 +254,11 @@ static void a_qarbd_without_corosync_is_not_called_dead(void **state)
 	free(l);
 }
 
-static void a_cold_start_that_waits_names_the_nodes_and_the_way_out(void **state)
+static void a_cold_start_that_waits_names_the_nodes_and_the_way_out(void **)
 {
 	struct lab *l = lab_new(2);
 	struct arb_status *a = &shown.status.arb;
 
-	(void)state;
 	lab_start(l, 0, 100);
 	lab_view(l, 0, 5, first, 1);
 	lab_run(l, 500);
@@ -293,12 +281,11 @@ static void a_cold_start_that_waits_names_the_nodes_and_the_way_out(void **state
 	free(l);
 }
 
-static void times_that_cost_quorum_are_named(void **state)
+static void times_that_cost_quorum_are_named(void **)
 {
 	struct lab *l = lab_new(2);
 	struct policy *p = &shown.status.arb.policy;
 
-	(void)state;
 	ring_of_all(l, 5);
 	ask(l, 0, IPC_STATUS);
 	p->consensus_ms = 100;
@@ -340,11 +327,10 @@ static void ask_unfit(struct lab *l, uint32_t i)
 	(void)snprintf(shown.status.failing, sizeof(shown.status.failing), "db, gateway");
 }
 
-static void a_node_that_is_not_fit_is_named_on_every_node(void **state)
+static void a_node_that_is_not_fit_is_named_on_every_node(void **)
 {
 	struct lab *l = lab_new(2);
 
-	(void)state;
 	ring_of_all(l, 5);
 	set_fitness(l, 1, true);
 	set_fitness(l, 0, false);
@@ -359,7 +345,7 @@ static void a_node_that_is_not_fit_is_named_on_every_node(void **state)
 	show_all_forms();
 	assert_printed("error: this node is not fit: ");
 	assert_printed("; other nodes are fit");
-	assert_int_equal(call(show, "show", "prometheus", NULL), 0);
+	assert_int_equal(call(show, "show", "prometheus", nullptr), 0);
 	assert_printed("\nqarb_fit 0\n");
 	assert_printed("\nqarb_outdone 1\n");
 	ask(l, 1, IPC_STATUS);
@@ -394,20 +380,18 @@ static struct arb_status *three_arbiters(void)
 	return a;
 }
 
-static void a_slot_that_another_arbiter_shows_was_read(void **state)
+static void a_slot_that_another_arbiter_shows_was_read(void **)
 {
-	(void)state;
 	three_arbiters()->disk[0].peer[1].silent_ms = UINT64_MAX;
 	show_all_forms();
 	assert_not_printed("never");
 }
 
 /* Its heartbeats go on, but the next loss of an arbiter costs the vote. */
-static void an_arbiter_that_lacks_a_slot_is_named(void **state)
+static void an_arbiter_that_lacks_a_slot_is_named(void **)
 {
 	struct arb_status *a = three_arbiters();
 
-	(void)state;
 	show_all_forms();
 	assert_not_printed("warning");
 	a->disk[2].peer[1].silent_ms = UINT64_MAX;
@@ -420,11 +404,10 @@ static void an_arbiter_that_lacks_a_slot_is_named(void **state)
 	assert_not_printed("no valid slot");
 }
 
-static void a_watchdog_that_is_not_armed_is_an_error(void **state)
+static void a_watchdog_that_is_not_armed_is_an_error(void **)
 {
 	struct lab *l = lab_ring_of_two();
 
-	(void)state;
 	ask(l, 0, IPC_STATUS);
 	(void)snprintf(shown.status.watchdog_failure, IPCWIRE_TEXT_SIZE,
 		       "in use by systemd (pid 1)");
@@ -435,11 +418,10 @@ static void a_watchdog_that_is_not_armed_is_an_error(void **state)
 	free(l);
 }
 
-static void a_ring_that_stands_still_is_not_healthy(void **state)
+static void a_ring_that_stands_still_is_not_healthy(void **)
 {
 	struct lab *l = lab_ring_of_two();
 
-	(void)state;
 	ask(l, 0, IPC_STATUS);
 	shown.status.gathers_since_ms = shown.status.arb.now_ms - 700;
 	show_all_forms();
@@ -451,11 +433,10 @@ static void a_ring_that_stands_still_is_not_healthy(void **state)
 	free(l);
 }
 
-static void a_corosync_without_force_gather_is_reported(void **state)
+static void a_corosync_without_force_gather_is_reported(void **)
 {
 	struct lab *l = lab_ring_of_two();
 
-	(void)state;
 	ask(l, 0, IPC_STATUS);
 	shown.status.lacks_force_gather = true;
 	show_all_forms();

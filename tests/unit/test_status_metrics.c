@@ -34,16 +34,15 @@ static void a_line_of_prometheus(const char *line, char *last, size_t size)
 		fail_msg("no number: %s", line);
 }
 
-static void prometheus_gets_numbers_with_their_names(void **state)
+static void prometheus_gets_numbers_with_their_names(void **)
 {
 	struct lab *l = lab_new(2);
 	char last[64] = "";
 
-	(void)state;
 	ring_of_all(l, 5);
 	ask(l, 0, IPC_STATUS);
 	(void)snprintf(shown.status.disk[0].name, NAME_SIZE, "a\"b\\c");
-	assert_int_equal(call(show, "show", "prometheus", NULL), 0);
+	assert_int_equal(call(show, "show", "prometheus", nullptr), 0);
 	assert_printed("qarb_vote 1\n");
 	assert_printed("qarb_arbiter_granting{arbiter=\"a\\\"b\\\\c\"} 1\n");
 	assert_printed("qarb_node_live{arbiter=\"a\\\"b\\\\c\",node_id=\"2\",node=\"n2\"} 1\n");
@@ -54,17 +53,16 @@ static void prometheus_gets_numbers_with_their_names(void **state)
 	assert_printed(
 		"qarb_disk_latency_seconds{arbiter=\"a\\\"b\\\\c\",op=\"write\",quantile=\"1\"} "
 		"0.001234\n");
-	for (char *line = strtok(out, "\n"); line != NULL; line = strtok(NULL, "\n"))
+	for (char *line = strtok(out, "\n"); line != nullptr; line = strtok(nullptr, "\n"))
 		a_line_of_prometheus(line, last, sizeof(last));
 	free(l);
 }
 
 /* The disk stays open, so its phase does not show the loss. */
-static void an_arbiter_that_was_lost_is_not_usable(void **state)
+static void an_arbiter_that_was_lost_is_not_usable(void **)
 {
 	struct lab *l = lab_new(2);
 
-	(void)state;
 	ring_of_all(l, 5);
 	for (int usable = 0; usable <= 1; usable++) {
 		char line[80];
@@ -72,7 +70,7 @@ static void an_arbiter_that_was_lost_is_not_usable(void **state)
 		l->node[0].path = usable;
 		lab_run(l, 5000);
 		ask(l, 0, IPC_STATUS);
-		assert_int_equal(call(show, "show", "prometheus", NULL), 0);
+		assert_int_equal(call(show, "show", "prometheus", nullptr), 0);
 		(void)snprintf(line, sizeof(line), "qarb_arbiter_usable{arbiter=\"san1\"} %d\n",
 			       usable);
 		assert_printed(line);
@@ -90,7 +88,7 @@ static void an_arbiter_that_was_lost_is_not_usable(void **state)
 	free(l);
 }
 
-static void every_released_metric_is_still_there(void **state)
+static void every_released_metric_is_still_there(void **)
 {
 	static const char *const released[] = { "stale",
 						"vote",
@@ -120,9 +118,8 @@ static void every_released_metric_is_still_there(void **state)
 						"attention" };
 	struct lab *l = lab_ring_of_two();
 
-	(void)state;
 	ask(l, 0, IPC_STATUS);
-	assert_int_equal(call(show, "show", "prometheus", NULL), 0);
+	assert_int_equal(call(show, "show", "prometheus", nullptr), 0);
 	for (size_t i = 0; i < ARRAY_SIZE(released); i++) {
 		char line[80];
 

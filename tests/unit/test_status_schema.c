@@ -30,12 +30,12 @@ static void assert_all_refused(const char *form, const char *const (*table)[2], 
 	assert_int_not_equal(pclose(f), 0);
 	for (size_t i = 0; i < count; i++) {
 		(void)snprintf(name, sizeof(name), "/%zu.bad:", i);
-		if (strstr(err, name) == NULL)
+		if (strstr(err, name) == nullptr)
 			fail_msg("'%s' was accepted:\n%s", table[i][1], err);
 	}
 }
 
-static void a_schema_refuses_what_it_does_not_know(void **state)
+static void a_schema_refuses_what_it_does_not_know(void **)
 {
 	static const char *const xml[][2] = {
 		{ " vote=", " vole=" },
@@ -49,7 +49,6 @@ static void a_schema_refuses_what_it_does_not_know(void **state)
 	};
 	struct lab *l = lab_new(2);
 
-	(void)state;
 	ring_of_all(l, 5);
 	ask(l, 0, IPC_STATUS);
 	assert_all_refused("xml", xml, ARRAY_SIZE(xml));
@@ -58,9 +57,8 @@ static void a_schema_refuses_what_it_does_not_know(void **state)
 }
 
 /* A variable joins the names of a path, so two paths could give the same variable. */
-static void no_two_fields_have_the_same_shell_variable(void **state)
+static void no_two_fields_have_the_same_shell_variable(void **)
 {
-	(void)state;
 	assert_int_equal(
 		system("tests/tools/schema-validate fields status | cut -d' ' -f1 | sort -u | "
 		       "sed 's/?//g; s/\\[]/.0/g' | tr . _ | sort | uniq -c | "
@@ -68,7 +66,7 @@ static void no_two_fields_have_the_same_shell_variable(void **state)
 		0);
 }
 
-static void each_arbiter_has_its_own_type(void **state)
+static void each_arbiter_has_its_own_type(void **)
 {
 	static const char *const rows[][2] = {
 		{ "/dev/sdb", "disk" },
@@ -80,7 +78,6 @@ static void each_arbiter_has_its_own_type(void **state)
 	};
 	struct lab *l = lab_new(2);
 
-	(void)state;
 	ask(l, 0, IPC_STATUS);
 	shown.status.arb.arbiter_count = 1;
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {

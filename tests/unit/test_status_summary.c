@@ -3,11 +3,10 @@
 #include "fixture_health.h"
 #include "qarbctl/show/show.h"
 
-static int show_summary(int argc, char **argv)
+static int show_summary(int argc, char **)
 {
 	const struct health *h = health_judge(&shown);
 
-	(void)argv;
 	status_print_summary(h, argc > 1);
 	if (argc > 1)
 		status_print(h);
@@ -22,16 +21,15 @@ static void summary_of(struct lab *l, uint32_t i)
 	};
 
 	cluster_ask(l, i, IPCWIRE_VERSION);
-	assert_int_equal(call(show_summary, "status", NULL), 0);
+	assert_int_equal(call(show_summary, "status", nullptr), 0);
 	for (size_t k = 0; k < ARRAY_SIZE(details); k++)
 		assert_not_printed(details[k]);
 }
 
-static void a_healthy_node_answers_the_first_questions(void **state)
+static void a_healthy_node_answers_the_first_questions(void **)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 
-	(void)state;
 	summary_of(l, 1);
 	assert_printed("\nvote: YES, this node has the arbiter's vote\nquorum: yes, together with "
 		       "node1\narbiter: ");
@@ -43,11 +41,10 @@ static void a_healthy_node_answers_the_first_questions(void **state)
 	free(l);
 }
 
-static void the_last_node_names_the_problem(void **state)
+static void the_last_node_names_the_problem(void **)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 
-	(void)state;
 	power_off(l, 1);
 	lab_run(l, 8000);
 	summary_of(l, 0);
@@ -58,11 +55,10 @@ static void the_last_node_names_the_problem(void **state)
 	free(l);
 }
 
-static void without_the_arbiter_nobody_wins_a_split(void **state)
+static void without_the_arbiter_nobody_wins_a_split(void **)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 
-	(void)state;
 	cluster_cut(0, 0, NO_ANSWER);
 	cluster_cut(1, 0, NO_ANSWER);
 	lab_run(l, 300000);
@@ -75,14 +71,13 @@ static void without_the_arbiter_nobody_wins_a_split(void **state)
 	free(l);
 }
 
-static void scripts_find_each_label_once(void **state)
+static void scripts_find_each_label_once(void **)
 {
 	static const char *const labels[] = { "vote: ", "health: ", "last decision: " };
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 
-	(void)state;
 	cluster_ask(l, 0, IPCWIRE_VERSION);
-	assert_int_equal(call(show_summary, "status", "--verbose", NULL), 0);
+	assert_int_equal(call(show_summary, "status", "--verbose", nullptr), 0);
 	assert_printed("\nVote: YES, this node has the arbiter's vote\n");
 	assert_printed("\nvote: YES, held by this node (ring ");
 	for (size_t i = 0; i < ARRAY_SIZE(labels); i++) {
@@ -92,7 +87,7 @@ static void scripts_find_each_label_once(void **state)
 	free(l);
 }
 
-static void an_arbiter_is_called_by_its_kind_and_host(void **state)
+static void an_arbiter_is_called_by_its_kind_and_host(void **)
 {
 	static const char *const rows[][3] = {
 		{ "witness:w1/lab", "", "witness w1" },
@@ -104,7 +99,6 @@ static void an_arbiter_is_called_by_its_kind_and_host(void **state)
 		{ "", "san", "disk san" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
 		assert_string_equal(status_arbiter_called(rows[i][0], rows[i][1], "lab"),
 				    rows[i][2]);

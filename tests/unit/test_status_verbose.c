@@ -64,15 +64,14 @@ static void even_out(char *text)
 	*to = 0;
 }
 
-static void a_healthy_node_prints_the_expected_details(void **state)
+static void a_healthy_node_prints_the_expected_details(void **)
 {
 	static char expected[OUTPUT_SIZE];
 	struct lab *l = healthy_lab();
 
-	(void)state;
 	ask(l, 0, IPC_STATUS);
 	complete(&shown.status);
-	assert_int_equal(call(show, "show", NULL), 0);
+	assert_int_equal(call(show, "show", nullptr), 0);
 	read_expected(expected, sizeof(expected));
 	even_out(expected);
 	even_out(out);

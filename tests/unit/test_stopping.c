@@ -42,11 +42,10 @@ static void report_no(struct lab *l, bool ok, uint64_t generation, uint64_t seq)
 	lab_run(l, 2 * (uint64_t)l->policy.interval_ms + 10);
 }
 
-static void a_no_that_corosync_took_ends_the_cast(void **state)
+static void a_no_that_corosync_took_ends_the_cast(void **)
 {
 	struct lab *l = lab_ring_of_two();
 
-	(void)state;
 	(void)publish_unpolled_no(l);
 	lab_run(l, 2 * (uint64_t)l->policy.interval_ms);
 	assert_int_equal(l->disk[0].cast, CAST_GRANT);
@@ -69,33 +68,29 @@ static enum cast_kind cast_after_no(bool ok, uint64_t generation_older, uint64_t
 	return cast;
 }
 
-static void a_no_that_corosync_refused_proves_nothing(void **state)
+static void a_no_that_corosync_refused_proves_nothing(void **)
 {
-	(void)state;
 	assert_int_equal(cast_after_no(false, 0, 0), CAST_GRANT);
 }
 
-static void a_no_of_another_ring_proves_nothing(void **state)
+static void a_no_of_another_ring_proves_nothing(void **)
 {
-	(void)state;
 	assert_int_equal(cast_after_no(true, 0, 1), CAST_GRANT);
 }
 
 /* The yes that was published then may have been polled after it. */
-static void a_no_from_before_the_yes_was_withdrawn_proves_nothing(void **state)
+static void a_no_from_before_the_yes_was_withdrawn_proves_nothing(void **)
 {
-	(void)state;
 	assert_int_equal(cast_after_no(true, 1, 0), CAST_GRANT);
 }
 
 /* votequorum arms its timer again at the new ring (T2). */
-static void without_a_no_the_cast_ends_d_after_the_last_ring(void **state)
+static void without_a_no_the_cast_ends_d_after_the_last_ring(void **)
 {
 	struct lab *l = lab_ring_of_two();
 	uint64_t counted_ms = l->policy.timeout_ms + l->policy.sync_timeout_ms;
 	uint64_t polled_ms = publish_unpolled_no(l), ring_ms;
 
-	(void)state;
 	while (l->now_ms < polled_ms + l->policy.timeout_ms - 1)
 		lab_run(l, 1);
 	ring_ms = l->now_ms;
@@ -110,13 +105,12 @@ static void without_a_no_the_cast_ends_d_after_the_last_ring(void **state)
 }
 
 /* Its loop stood still while a beat was under way: only one that begins afterwards counts. */
-static void a_beat_from_before_a_gap_of_the_loop_prolongs_nothing(void **state)
+static void a_beat_from_before_a_gap_of_the_loop_prolongs_nothing(void **)
 {
 	struct lab *l = lab_ring_of_two();
 	struct one *n = &l->node[0];
 	uint64_t until_ms, written_ms;
 
-	(void)state;
 	while (!n->write_due)
 		lab_run(l, 1);
 	until_ms = n->pub.until_ms;
@@ -132,12 +126,11 @@ static void a_beat_from_before_a_gap_of_the_loop_prolongs_nothing(void **state)
 }
 
 /* A revocation may be in the same write as the new ring, but a grant may not. */
-static void nothing_is_granted_by_a_read_from_before_the_ring(void **state)
+static void nothing_is_granted_by_a_read_from_before_the_ring(void **)
 {
 	struct lab *l = lab_new(1);
 	struct one *n = &l->node[0];
 
-	(void)state;
 	lab_form(l, 1);
 	while (n->write_due || n->read_due)
 		lab_run(l, 1);
@@ -153,7 +146,7 @@ static void nothing_is_granted_by_a_read_from_before_the_ring(void **state)
 }
 
 /* The predecessor published "no", "yes" and "no", and died before it read the voter's reports. */
-static void a_no_from_before_the_last_yes_ends_no_counting(void **state)
+static void a_no_from_before_the_last_yes_ends_no_counting(void **)
 {
 	struct lab *l = lab_ring_of_two();
 	struct one *n = &l->node[0];
@@ -164,7 +157,6 @@ static void a_no_from_before_the_last_yes_ends_no_counting(void **state)
 	struct event opened = { .type = EVENT_DISK_OPENED, .u.facts = l->facts };
 	struct event old = { .type = EVENT_POLL_DONE };
 
-	(void)state;
 	old.u.poll = (struct event_poll){ .generation = n->pub.generation - 1,
 					  .ring = n->pub.ring,
 					  .answer = ANSWER_NO,
@@ -198,5 +190,5 @@ int main(void)
 		cmocka_unit_test(a_no_from_before_the_last_yes_ends_no_counting),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

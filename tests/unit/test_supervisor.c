@@ -70,7 +70,7 @@ static void pause_ms(int ms)
 {
 	const struct timespec t = { .tv_sec = ms / 1000, .tv_nsec = ms % 1000 * 1000000L };
 
-	(void)nanosleep(&t, NULL);
+	(void)nanosleep(&t, nullptr);
 }
 
 /* This process survives its supervisor, like one that hangs with its disk. */
@@ -136,7 +136,7 @@ bool __wrap_self_fence_contained(void)
 
 void __wrap_self_fence_open(struct self_fence *s, const char *path)
 {
-	(void)snprintf(seen->trigger, sizeof(seen->trigger), "%s", path != NULL ? path : "none");
+	(void)snprintf(seen->trigger, sizeof(seen->trigger), "%s", path != nullptr ? path : "none");
 	s->sysrq_fd = -1;
 }
 
@@ -149,22 +149,17 @@ enum rc __wrap_watchdog_arm(struct watchdog *w, const char *device, uint32_t wan
 	return RC_OK;
 }
 
-void __wrap_watchdog_feed(const struct watchdog *w)
+void __wrap_watchdog_feed(const struct watchdog *)
 {
-	(void)w;
 	atomic_fetch_add(&seen->fed, 1);
 }
 
-void __wrap_proc_lock_memory(_Atomic uint32_t *warned)
+void __wrap_proc_lock_memory(_Atomic uint32_t *)
 {
-	(void)warned;
 }
 
-int __wrap_sched_setscheduler(pid_t pid, int policy, const struct sched_param *p)
+int __wrap_sched_setscheduler(pid_t, int, const struct sched_param *)
 {
-	(void)pid;
-	(void)policy;
-	(void)p;
 	return 0;
 }
 
@@ -176,7 +171,8 @@ static void start(int *ready)
 
 	m = shm_create();
 	assert_non_null(m);
-	seen = mmap(NULL, sizeof(*seen), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	seen = mmap(nullptr, sizeof(*seen), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1,
+		    0);
 	assert_true(seen != MAP_FAILED);
 	assert_int_equal(pipe2(life, O_CLOEXEC), 0);
 	assert_int_equal(pipe2(ends, O_CLOEXEC), 0);
@@ -215,31 +211,29 @@ static pid_t wait_for_process(enum proc_id id, pid_t before)
 	return 0;
 }
 
-static void a_start_that_failed_is_not_waited_for_while_a_child_lives(void **state)
+static void a_start_that_failed_is_not_waited_for_while_a_child_lives(void **)
 {
 	pid_t voter;
 	int ready;
 
-	(void)state;
 	start(&ready);
 	assert_int_equal(read_ready(ready), 1);
 	voter = wait_for_process(PROC_VOTER, 0);
 	assert_int_not_equal(voter, 0);
 	assert_int_equal(kill(supervisor, SIGKILL), 0);
-	assert_int_equal(waitpid(supervisor, NULL, 0), supervisor);
+	assert_int_equal(waitpid(supervisor, nullptr, 0), supervisor);
 	assert_int_equal(kill(voter, 0), 0);
 	assert_int_equal(read_ready(ready), 0);
 	(void)close(ready);
 }
 
 /* No other process could log it. */
-static void the_supervisor_logs_that_the_service_cannot_be_forked(void **state)
+static void the_supervisor_logs_that_the_service_cannot_be_forked(void **)
 {
 	uint64_t start_ms = __wrap_clock_now_ms();
 	uint32_t failed;
 	int ready;
 
-	(void)state;
 	no_service = true;
 	start(&ready);
 	no_service = false;
@@ -254,14 +248,13 @@ static void the_supervisor_logs_that_the_service_cannot_be_forked(void **state)
 	(void)close(ready);
 }
 
-static void checks_have_a_process_from_their_first_configuration_on(void **state)
+static void checks_have_a_process_from_their_first_configuration_on(void **)
 {
 	static struct config config;
 	pid_t first;
 	pid_t second;
 	int ready;
 
-	(void)state;
 	start(&ready);
 	assert_int_equal(read_ready(ready), 1);
 	assert_int_not_equal(wait_for_process(PROC_SERVICE, 0), 0);
@@ -279,11 +272,10 @@ static void checks_have_a_process_from_their_first_configuration_on(void **state
 }
 
 /* corosync 3.1 writes its answer to the connection, also if that is gone, and may crash. */
-static void a_voter_that_registers_is_not_killed(void **state)
+static void a_voter_that_registers_is_not_killed(void **)
 {
 	int ready;
 
-	(void)state;
 	slow_ring = true;
 	start(&ready);
 	slow_ring = false;
@@ -291,18 +283,17 @@ static void a_voter_that_registers_is_not_killed(void **state)
 	for (int i = 0; i < PATIENCE_MS / 10 && atomic_load(&m->registering) == 0; i++)
 		pause_ms(10);
 	assert_int_equal(kill(supervisor, SIGTERM), 0);
-	assert_int_equal(waitpid(supervisor, NULL, 0), supervisor);
+	assert_int_equal(waitpid(supervisor, nullptr, 0), supervisor);
 	assert_int_equal(atomic_load(&seen->registered), 1);
 	(void)close(ready);
 }
 
-static void the_watchdog_is_fed_only_while_the_lease_is_valid(void **state)
+static void the_watchdog_is_fed_only_while_the_lease_is_valid(void **)
 {
 	static const struct config config = { .watchdog = "mock", .watchdog_timeout_ms = 5000 };
 	uint32_t fed;
 	int ready;
 
-	(void)state;
 	start(&ready);
 	assert_int_equal(read_ready(ready), 1);
 	LATEST_PUT(&m->config, &config);
@@ -338,22 +329,19 @@ static const char *chosen_trigger(bool container)
 	return seen->trigger;
 }
 
-static void a_host_opens_the_trigger_of_sysrq(void **state)
+static void a_host_opens_the_trigger_of_sysrq(void **)
 {
-	(void)state;
 	assert_string_equal(chosen_trigger(false), "/proc/sysrq-trigger");
 }
 
 /* The trigger would reboot the host, with all its containers. */
-static void a_container_opens_no_trigger(void **state)
+static void a_container_opens_no_trigger(void **)
 {
-	(void)state;
 	assert_string_equal(chosen_trigger(true), "none");
 }
 
-static int end_all(void **state)
+static int end_all(void **)
 {
-	(void)state;
 	atomic_store(&m->ending, 1);
 	(void)kill(supervisor, SIGKILL);
 	return 0;
@@ -405,7 +393,7 @@ static uint64_t time_shutdown(struct stop stop)
 	const char *watchdog = stop.watchdog ? "mock" : "";
 	static struct config config;
 	static struct arb_status status = { .leaving = true, .arbiter_count = 1 };
-	const struct publication publication = { 0 };
+	const struct publication publication = {};
 	uint64_t start_ms;
 	int ready, ended;
 
@@ -438,20 +426,18 @@ static uint64_t time_shutdown(struct stop stop)
 	return __wrap_clock_now_ms() - start_ms;
 }
 
-static void a_shutdown_waits_for_dead_arbiters_only_to_disarm_the_watchdog(void **state)
+static void a_shutdown_waits_for_dead_arbiters_only_to_disarm_the_watchdog(void **)
 {
 	/* A shutdown that waits takes 2 dead_ms + 10 s. */
 	const struct stop dead = { .dead_ms = 30000, .beat_age_ms = 30000, .hand_over_ms = 90000 };
 
-	(void)state;
 	assert_in_range(time_shutdown(dead), 0, 2 * dead.dead_ms);
 	assert_true(time_shutdown((struct stop){ .beat_age_ms = 999 }) >= 12000);
 	assert_true(time_shutdown((struct stop){ .beat_age_ms = 1000, .watchdog = true }) >= 12000);
 }
 
-static void a_shutdown_waits_for_a_slow_hand_over(void **state)
+static void a_shutdown_waits_for_a_slow_hand_over(void **)
 {
-	(void)state;
 	assert_true(time_shutdown((struct stop){ .hand_over_ms = 25000 }) >= 25000);
 	assert_true(time_shutdown((struct stop){
 			    .beat_age_ms = 5000, .write_ms = 3000, .recorded = true }) >= 5000);
@@ -477,5 +463,5 @@ int main(void)
 		cmocka_unit_test(a_shutdown_waits_for_a_slow_hand_over),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -33,7 +33,7 @@ void __wrap_clock_sleep_ms(uint64_t ms)
 const struct ipc_status *__wrap_local_ask_qarbd(void)
 {
 	asked++;
-	return runs ? &status : NULL;
+	return runs ? &status : nullptr;
 }
 
 struct quorumstate __wrap_quorumstate_ask(void)
@@ -41,7 +41,7 @@ struct quorumstate __wrap_quorumstate_ask(void)
 	return (struct quorumstate){ .answers = true, .quorate = true };
 }
 
-static void the_trial_waits_only_for_what_can_pass(void **state)
+static void the_trial_waits_only_for_what_can_pass(void **)
 {
 	static const struct {
 		bool runs, serves;
@@ -58,7 +58,6 @@ static void the_trial_waits_only_for_what_can_pass(void **state)
 		{ true, true, FAILURE_NONE, 20000 },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		now_ms = asked = 0;
 		runs = rows[i].runs;
@@ -75,5 +74,5 @@ int main(void)
 		cmocka_unit_test(the_trial_waits_only_for_what_can_pass),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

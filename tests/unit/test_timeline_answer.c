@@ -40,17 +40,16 @@ static const char crash[] = "printf 'Welcome\\n1766000020.000000 other systemd[1
 			    "corosync.service: Main process exited, "
 			    "code=dumped, status=<\"\\033[2J\\377&>\\n'";
 
-static void all_nodes_finds_the_cause_in_the_journal_of_the_lost_node(void **state)
+static void all_nodes_finds_the_cause_in_the_journal_of_the_lost_node(void **)
 {
-	(void)state;
 	have_journal(lost_token);
 	have_ssh(crash);
-	assert_int_equal(call(timeline_main, "timeline", "-c", conf, NULL), COMMAND_DONE);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, nullptr), COMMAND_DONE);
 	expect("The line does not say whether");
 	expect("\ndo:   run 'qarbctl timeline --all-nodes', or read the journal of two: ");
 	assert_int_equal(access(text_make("%s/calls", dir), F_OK), -1);
 
-	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", NULL),
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", nullptr),
 			 COMMAND_DONE);
 	expect("\nwhy:  A daemon of the cluster crashed on two, or was killed.\n"
 	       "log:  2025-12-17 19:33:40.000 two systemd: corosync.service: Main process exited, "
@@ -60,24 +59,23 @@ static void all_nodes_finds_the_cause_in_the_journal_of_the_lost_node(void **sta
 	assert_null(strstr(ssh_calls(), "-- one"));
 }
 
-static void all_nodes_tries_the_address_and_uses_sudo(void **state)
+static void all_nodes_tries_the_address_and_uses_sudo(void **)
 {
-	(void)state;
 	have_journal(lost_token);
 	have_ssh(text_make("case $* in *'-- two '*) exit 255 ;; esac\n%s", crash));
 	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes",
-			      "--ssh-user=admin", NULL),
+			      "--ssh-user=admin", nullptr),
 			 COMMAND_DONE);
 	expect("crashed on two");
 	assert_non_null(strstr(ssh_calls(), " -l admin -- 127.0.0.2 echo ; sudo -n journalctl "));
-	refused(call(timeline_main, "timeline", "--all-nodes", "--ssh-user=-oX", NULL),
+	refused(call(timeline_main, "timeline", "--all-nodes", "--ssh-user=-oX", nullptr),
 		COMMAND_USAGE, "must be the name of a user");
 	write_conf("totem {\n cluster_name: demo\n}\n");
-	refused(call(timeline_main, "timeline", "-c", conf, "--all-nodes", NULL), COMMAND_FAILED,
+	refused(call(timeline_main, "timeline", "-c", conf, "--all-nodes", nullptr), COMMAND_FAILED,
 		"must have a nodelist");
 }
 
-static void a_journal_that_cannot_be_read_is_named_and_not_used(void **state)
+static void a_journal_that_cannot_be_read_is_named_and_not_used(void **)
 {
 	static const struct {
 		const char *end;
@@ -85,11 +83,11 @@ static void a_journal_that_cannot_be_read_is_named_and_not_used(void **state)
 	} failures[] = { { "exit 255", "ssh cannot connect" },
 			 { "exit 1", "journalctl or ssh does not run" } };
 
-	(void)state;
 	have_journal(lost_token);
 	for (size_t i = 0; i < ARRAY_SIZE(failures); i++) {
 		have_ssh(text_make("%s\n%s", crash, failures[i].end));
-		assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", NULL),
+		assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes",
+				      nullptr),
 				 COMMAND_DONE);
 		expect(text_make("\nnot read: the journal of two: %s", failures[i].reason));
 		expect("\ndo:   read the journal of two: ");
@@ -111,11 +109,10 @@ static void read_journals(struct timeline *t, uint64_t limit_ms)
 }
 
 /* Noise can make a journal endless. */
-static void of_a_journal_that_takes_too_long_the_newest_lines_count(void **state)
+static void of_a_journal_that_takes_too_long_the_newest_lines_count(void **)
 {
 	static struct timeline t;
 
-	(void)state;
 	have_journal("");
 	have_ssh(text_make("%s; printf '1766000019.0 two corosync[7]: Killed by node 1'; "
 			   "exec /bin/sleep 600",
@@ -127,11 +124,10 @@ static void of_a_journal_that_takes_too_long_the_newest_lines_count(void **state
 			    "its lines before 2025-12-17 19:33:40: no complete answer within 20 s");
 }
 
-static void a_node_that_is_off_gets_one_short_attempt(void **state)
+static void a_node_that_is_off_gets_one_short_attempt(void **)
 {
 	static struct timeline t;
 
-	(void)state;
 	have_journal("");
 	have_ssh("/bin/sleep 1; exit 255");
 	read_journals(&t, TIMELINE_JOURNALS_MS);
@@ -141,22 +137,21 @@ static void a_node_that_is_off_gets_one_short_attempt(void **state)
 }
 
 /* journalctl takes the matches between two + together. The sender cannot set a field with _. */
-static void each_match_of_the_journal_has_a_trusted_field(void **state)
+static void each_match_of_the_journal_has_a_trusted_field(void **)
 {
 	static struct timeline t;
 	char *matches;
 
-	(void)state;
 	have_journal("");
 	have_ssh("");
 	read_journals(&t, TIMELINE_JOURNALS_MS);
 	matches = text_make("%s", strstr(ssh_calls(), "--since="));
-	for (const char *match; (match = strsep(&matches, "+")) != NULL;)
+	for (const char *match; (match = strsep(&matches, "+")) != nullptr;)
 		assert_non_null(strstr(match, " _"));
 }
 
 /* Only the DC logs regularly. Another node can be silent for months, and then boot. */
-static void a_node_that_was_silent_all_week_has_a_row_only_if_corosync_ran(void **state)
+static void a_node_that_was_silent_all_week_has_a_row_only_if_corosync_ran(void **)
 {
 	static const struct {
 		bool listed;
@@ -169,14 +164,14 @@ static void a_node_that_was_silent_all_week_has_a_row_only_if_corosync_ran(void 
 		{ false, "Reached target sysinit.target - System Initialization." },
 	};
 
-	(void)state;
 	have_journal("");
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		have_ssh(text_make("case $* in *--until=*) echo '1763000000.0 two systemd[1]: %s';;"
 				   "*) echo '1766100000.0 two systemd[1]: Reached target "
 				   "sysinit.target - System Initialization.';; esac",
 				   cases[i].last_line));
-		assert_int_equal(call(history_main, "history", "-c", conf, "--all-nodes", NULL), 0);
+		assert_int_equal(call(history_main, "history", "-c", conf, "--all-nodes", nullptr),
+				 0);
 		expect_not("2025-11-");
 		if (cases[i].listed)
 			expect("before 2025-12-18 23:20:00  two ");
@@ -185,29 +180,27 @@ static void a_node_that_was_silent_all_week_has_a_row_only_if_corosync_ran(void 
 	}
 }
 
-static void a_journal_that_is_not_persistent_is_named(void **state)
+static void a_journal_that_is_not_persistent_is_named(void **)
 {
 	static const char runtime[] = "echo '1766000090.0 two systemd-journald[9]: Runtime Journal "
 				      "(/run/log/journal/c6) is 8.0M'";
 
-	(void)state;
 	have_journal(lost_token);
 	have_ssh(runtime);
-	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", NULL), 0);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", nullptr), 0);
 	expect("not read: the journal of two: its lines before the boot at 2025-12-17 19:34:50: it "
 	       "is not persistent; give that node's /var/log/pacemaker/pacemaker.log");
 	have_ssh(text_make("%s; echo '1766000091.0 two systemd-journald[9]: System Journal "
 			   "(/var/log/journal/c6) is 8.0M'",
 			   runtime));
-	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", NULL), 0);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", nullptr), 0);
 	expect_not("persistent");
 }
 
-static void causes_obstacles_and_unread_journals_fit_the_schema(void **state)
+static void causes_obstacles_and_unread_journals_fit_the_schema(void **)
 {
 	static const char *const forms[] = { "xml", "json" };
 
-	(void)state;
 	have_journal(lost_token);
 	have_ssh("exit 255");
 	put("other",
@@ -217,14 +210,14 @@ static void causes_obstacles_and_unread_journals_fit_the_schema(void **state)
 	    other);
 	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
 		assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", "-o",
-				      forms[i], other, NULL),
+				      forms[i], other, nullptr),
 				 COMMAND_DONE);
 		expect("\"crashed\"");
 		expect("\"sbd-refused\"");
 		expect("ssh cannot connect");
 		expect_schema(forms[i], "timeline");
 		assert_int_equal(call(history_main, "history", "-c", conf, "--all-nodes", "-o",
-				      forms[i], other, NULL),
+				      forms[i], other, nullptr),
 				 COMMAND_DONE);
 		expect("\"crashed\"");
 		expect_schema(forms[i], "history");
@@ -232,35 +225,32 @@ static void causes_obstacles_and_unread_journals_fit_the_schema(void **state)
 }
 
 /* After a boot, the bridge reports an older fencing with the time 0. */
-static void a_fencing_from_before_the_boot_is_no_new_incident(void **state)
+static void a_fencing_from_before_the_boot_is_no_new_incident(void **)
 {
 	char path[BLKDEV_PATH_SIZE];
 
-	(void)state;
 	put("trace-1.txt",
 	    "# day_ms=1766900000000\nbegin format=1 node=1 incarnation=0x2f start=9000\n"
 	    "event fenced now=9500 entropy=0x1 arbiter=0 node=2 action=reboot result=done at=0\n",
 	    path);
-	assert_int_equal(call(timeline_main, "timeline", "-c", conf, NULL), COMMAND_DONE);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, nullptr), COMMAND_DONE);
 	expect("\nwhen: 2025-12-17 19:33:41.200: two left the ring");
 }
 
 /* Pacemaker was restarted, and then the power failed. Only the trace has the ring. */
-static void without_the_line_of_the_ring_no_shutdown_is_named(void **state)
+static void without_the_line_of_the_ring_no_shutdown_is_named(void **)
 {
-	(void)state;
 	have_journal("");
 	have_ssh("echo \"1766000010.000 two pacemakerd[9]: notice: Caught 'Terminated' signal\"");
-	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", NULL),
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", nullptr),
 			 COMMAND_DONE);
 	expect("\nwhy:  No line that was read says");
 }
 
-static void without_a_vote_no_side_of_a_split_is_called_lost(void **state)
+static void without_a_vote_no_side_of_a_split_is_called_lost(void **)
 {
 	char path[BLKDEV_PATH_SIZE];
 
-	(void)state;
 	put("trace-0.txt",
 	    "# day_ms=1766000000000\nbegin format=1 node=1 incarnation=0x1f start=5000\n", path);
 	put("other",
@@ -269,16 +259,15 @@ static void without_a_vote_no_side_of_a_split_is_called_lost(void **state)
 		      "to receive the leave message. failed: 1\n",
 		      lost_token),
 	    other);
-	assert_int_equal(call(timeline_main, "timeline", "-c", conf, other, NULL), COMMAND_DONE);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, other, nullptr), COMMAND_DONE);
 	expect("why:  one lost contact with two. The lines that were read do not say which side");
 	expect_not("lost:");
 }
 
-static void nodes_are_found_by_the_names_of_the_cib_and_by_short_host_names(void **state)
+static void nodes_are_found_by_the_names_of_the_cib_and_by_short_host_names(void **)
 {
 	static struct timeline t;
 
-	(void)state;
 	write_conf("totem {\n cluster_name: demo\n}\nnodelist {\n node {\n  nodeid: 1\n }\n"
 		   " node {\n  nodeid: 2\n }\n node {\n  nodeid: 3\n  name: db.south\n }\n}\n");
 	put("cib.xml",
@@ -315,5 +304,5 @@ int main(void)
 		TEST(without_a_vote_no_side_of_a_split_is_called_lost),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

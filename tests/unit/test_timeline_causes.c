@@ -11,15 +11,13 @@
 static struct timeline t;
 static glob_t cases;
 
-static int find_cases(void **state)
+static int find_cases(void **)
 {
-	(void)state;
-	return glob(GOLDEN "*/*.log", 0, NULL, &cases);
+	return glob(GOLDEN "*/*.log", 0, nullptr, &cases);
 }
 
-static int forget_cases(void **state)
+static int forget_cases(void **)
 {
-	(void)state;
 	globfree(&cases);
 	free(t.entry);
 	free(t.incident);
@@ -59,7 +57,7 @@ static void read_lines(const char *text, const char *host)
 	FILE *f = tmpfile();
 
 	assert_non_null(f);
-	for (const char *line; (line = strsep(&rest, "\n")) != NULL;)
+	for (const char *line; (line = strsep(&rest, "\n")) != nullptr;)
 		if (strcmp(host, "all") == 0 ||
 		    strncmp(line + strcspn(line, " "), word, strlen(word)) == 0)
 			(void)fprintf(f, "%s\n", line);
@@ -85,7 +83,7 @@ static const char *answer(void)
 		lost |= node_names_bit(&t, i->node_id);
 	}
 	obstacle = cause_find_obstacle(&t, lost);
-	if (obstacle.line != NULL && (lost == 0 || obstacle.line != t.incident->cause.line))
+	if (obstacle.line != nullptr && (lost == 0 || obstacle.line != t.incident->cause.line))
 		text = text_make("%s %s", text, obstacle.group->code);
 	return text[0] != 0 ? text + 1 : "nothing";
 }
@@ -103,7 +101,7 @@ static void make_earlier(uint64_t at_ms)
 	}
 }
 
-/* Compare each "-- HOST: ANSWER" of a case.  in: earlier, the text of another case, or NULL. */
+/* Compare each "-- HOST: ANSWER" of a case.  in: earlier, the text of another case, or nullptr. */
 static void check_case(const char *name, const char *text, const char *earlier)
 {
 	char host[NAME_SIZE], want[SENTENCE_SIZE];
@@ -114,7 +112,7 @@ static void check_case(const char *name, const char *text, const char *earlier)
 		if (sscanf(line, "-- %63[a-z0-9]: %239[^\n]", host, want) != 2)
 			continue;
 		begin();
-		if (earlier != NULL) {
+		if (earlier != nullptr) {
 			uint64_t first_ms;
 
 			read_lines(text, "all");
@@ -133,16 +131,14 @@ static void check_case(const char *name, const char *text, const char *earlier)
 	assert_int_not_equal(checked, 0);
 }
 
-static void each_case_gets_its_answer(void **state)
+static void each_case_gets_its_answer(void **)
 {
-	(void)state;
 	for (size_t i = 0; i < cases.gl_pathc; i++)
-		check_case(cases.gl_pathv[i], load(cases.gl_pathv[i]), NULL);
+		check_case(cases.gl_pathv[i], load(cases.gl_pathv[i]), nullptr);
 }
 
-static void of_two_crashes_the_one_before_the_fencing_is_quoted(void **state)
+static void of_two_crashes_the_one_before_the_fencing_is_quoted(void **)
 {
-	(void)state;
 	begin();
 	read_lines(load(GOLDEN "incidents/two-daemons-killed.log"), "all");
 	find_incidents(&t);
@@ -152,7 +148,7 @@ static void of_two_crashes_the_one_before_the_fencing_is_quoted(void **state)
 /* returns: whether the case ends with a whole cluster. */
 static bool ends_whole(const char *text)
 {
-	const struct timeline_entry *last = NULL;
+	const struct timeline_entry *last = nullptr;
 
 	begin();
 	read_lines(text, "all");
@@ -160,17 +156,16 @@ static bool ends_whole(const char *text)
 	for (const struct timeline_entry *e = t.entry; e < TIMELINE_END(&t); e++)
 		if (e->fact == FACT_RING)
 			last = e;
-	return last != NULL && events_joiners(&t, last) == 3 &&
-	       cause_find_obstacle(&t, 0).line == NULL;
+	return last != nullptr && events_joiners(&t, last) == 3 &&
+	       cause_find_obstacle(&t, 0).line == nullptr;
 }
 
-static void an_incident_just_before_does_not_change_the_answer(void **state)
+static void an_incident_just_before_does_not_change_the_answer(void **)
 {
 	unsigned int pairs = 0;
 	glob_t found;
 
-	(void)state;
-	assert_int_equal(glob(GOLDEN "debian12/*.log", 0, NULL, &found), 0);
+	assert_int_equal(glob(GOLDEN "debian12/*.log", 0, nullptr, &found), 0);
 	for (size_t i = 0; i < found.gl_pathc; i++) {
 		const char *earlier = load(found.gl_pathv[i]);
 
@@ -188,12 +183,11 @@ static void an_incident_just_before_does_not_change_the_answer(void **state)
 	assert_int_not_equal(pairs, 0);
 }
 
-static void each_cause_has_a_case_and_is_in_the_manual(void **state)
+static void each_cause_has_a_case_and_is_in_the_manual(void **)
 {
 	const char *manual = load("doc/man/qarbctl.8");
 	const char *answers = "";
 
-	(void)state;
 	for (size_t i = 0; i < cases.gl_pathc; i++) {
 		char *rest = load(cases.gl_pathv[i]);
 
@@ -201,11 +195,11 @@ static void each_cause_has_a_case_and_is_in_the_manual(void **state)
 			answers = text_make("%s%s ", answers, strsep(&rest, "\n"));
 	}
 	for (const struct phrase *p = phrases; p < phrases + phrase_count; p++) {
-		if (p->code == NULL)
+		if (p->code == nullptr)
 			continue;
-		if (strstr(answers, text_make(" %s ", p->code)) == NULL)
+		if (strstr(answers, text_make(" %s ", p->code)) == nullptr)
 			fail_msg("no case in " GOLDEN " has the answer %s", p->code);
-		if (strstr(manual, text_make("Cm %s", p->code)) == NULL)
+		if (strstr(manual, text_make("Cm %s", p->code)) == nullptr)
 			fail_msg("qarbctl(8) does not list %s", p->code);
 	}
 }
@@ -213,27 +207,27 @@ static void each_cause_has_a_case_and_is_in_the_manual(void **state)
 static bool is_code(const char *word)
 {
 	for (const struct phrase *p = phrases; p < phrases + phrase_count; p++)
-		if (p->code != NULL && strcmp(p->code, word) == 0)
+		if (p->code != nullptr && strcmp(p->code, word) == 0)
 			return true;
 	return false;
 }
 
-static void the_table_is_complete(void **state)
+static void the_table_is_complete(void **)
 {
 	const uint32_t explains = WHY_FENCED | WHY_SILENT | WHY_LEFT | WHY_SHUT_DOWN | WHY_STOPPED |
 				  WHY_AWAY | WHY_IDLE;
 
-	(void)state;
 	for (const struct phrase *p = phrases; p < phrases + phrase_count; p++) {
-		if (p->code != NULL)
+		if (p->code != nullptr)
 			assert_non_null(strstr(p->meaning, "%n"));
-		if (p->program == NULL)
+		if (p->program == nullptr)
 			continue;
 		assert_int_not_equal(p->versions[0], 0);
-		assert_true((p->use & explains) == 0 || phrase_group(p)->code != NULL);
-		assert_true(p->details == NULL || is_code(p->details));
-		assert_true(p->fact != FACT_DECISION || phrase_group(p)->code != NULL);
-		if (phrase_group(p)->code != NULL && strstr(phrase_group(p)->brief, "%r") != NULL)
+		assert_true((p->use & explains) == 0 || phrase_group(p)->code != nullptr);
+		assert_true(p->details == nullptr || is_code(p->details));
+		assert_true(p->fact != FACT_DECISION || phrase_group(p)->code != nullptr);
+		if (phrase_group(p)->code != nullptr &&
+		    strstr(phrase_group(p)->brief, "%r") != nullptr)
 			assert_non_null(strstr(p->pattern, "%r"));
 		assert_true(strncmp(p->program, "pacemaker", 9) != 0 || p->pattern[0] != '*');
 	}

@@ -38,21 +38,20 @@ static void make_other(const char *command)
 	assert_int_equal(system(text_make("(%s) >'%s'", command, other)), 0);
 }
 
-static void each_series_gives_its_history(void **state)
+static void each_series_gives_its_history(void **)
 {
 	char file[BLKDEV_PATH_SIZE];
 
-	(void)state;
 	fixture_path("out", file);
 	for (const struct series *s = all_series; s < all_series + ARRAY_SIZE(all_series); s++) {
 		const char *path = text_make(SERIES "%s.journal", s->name);
 
-		assert_int_equal(call(history_main, "history", "-c", s->config, path, NULL), 0);
+		assert_int_equal(call(history_main, "history", "-c", s->config, path, nullptr), 0);
 		assert_int_equal(system(text_make("diff " SERIES "%s.history %s", s->name, file)),
 				 0);
 		/* The same lines from two sources count once. */
-		assert_int_equal(call(history_main, "history", "-c", s->config, path, path, NULL),
-				 0);
+		assert_int_equal(
+			call(history_main, "history", "-c", s->config, path, path, nullptr), 0);
 		assert_int_equal(system(text_make("diff " SERIES "%s.history %s", s->name, file)),
 				 0);
 	}
@@ -98,12 +97,11 @@ static bool agrees(const struct timeline_incident *part, const struct timeline_i
 }
 
 /* The third node may have started the services, and stopped them again. */
-static void one_journal_of_three_gives_no_time_away(void **state)
+static void one_journal_of_three_gives_no_time_away(void **)
 {
 	static struct timeline t;
 	const struct series three = { "three", SERIES "../corosync.conf", 3 };
 
-	(void)state;
 	for (unsigned int n = 1; n <= three.nodes; n++) {
 		read_series(&t, &three, text_make("node%u", n));
 		assert_int_not_equal(t.incident_count, 0);
@@ -112,11 +110,10 @@ static void one_journal_of_three_gives_no_time_away(void **state)
 	}
 }
 
-static void no_single_journal_gives_a_false_answer(void **state)
+static void no_single_journal_gives_a_false_answer(void **)
 {
 	static struct timeline whole, part;
 
-	(void)state;
 	for (const struct series *s = all_series; s < all_series + ARRAY_SIZE(all_series); s++) {
 		read_series(&whole, s, "node.");
 		for (unsigned int n = 1; n <= s->nodes; n++) {
@@ -137,11 +134,10 @@ static void no_single_journal_gives_a_false_answer(void **state)
 }
 
 /* A client that committed ten times a second had a gap of 13.6 s. The witness was at rest. */
-static void timeline_shows_where_the_time_went(void **state)
+static void timeline_shows_where_the_time_went(void **)
 {
-	(void)state;
 	assert_int_equal(call(timeline_main, "timeline", "-c", PAIR, "2", SERIES "postgres.journal",
-			      NULL),
+			      nullptr),
 			 0);
 	expect("away: pg, vip, about 13.3 s\n"
 	       "      2.2 s  Corosync waits for node1 (token 1000)\n"
@@ -154,86 +150,83 @@ static void timeline_shows_where_the_time_went(void **state)
 }
 
 /* The power was cut 4 s after the shutdown had begun, while the service was still stopping. */
-static void corosync_waits_only_from_the_silence_on(void **state)
+static void corosync_waits_only_from_the_silence_on(void **)
 {
-	(void)state;
 	assert_int_equal(call(timeline_main, "timeline", "-c", PAIR, "4",
-			      SERIES "maintenance.journal", NULL),
+			      SERIES "maintenance.journal", nullptr),
 			 0);
 	expect("      3.7 s  until node2 falls silent\n"
 	       "      6.6 s  Corosync waits for node2 (token 3000)\n");
 }
 
 /* qarbd's record of the vote can be older than Corosync's line about the ring. */
-static void the_vote_is_not_charged_with_the_wait_of_corosync(void **state)
+static void the_vote_is_not_charged_with_the_wait_of_corosync(void **)
 {
-	(void)state;
 	make_other("awk '/vote-yes/ { $1 = sprintf(\"%.3f\", $1 - 0.1) } 1' " SERIES
 		   "maintenance.journal");
-	assert_int_equal(call(timeline_main, "timeline", "-c", PAIR, "5", other, NULL), 0);
+	assert_int_equal(call(timeline_main, "timeline", "-c", PAIR, "5", other, nullptr), 0);
 	expect("      6.6 s  Corosync waits for node2 (token 3000)\n"
 	       "      0.0 s  the vote\n");
 }
 
 /* The service ran until it was stopped. Which node logs the split first must not matter. */
-static void an_unclear_split_blames_no_node_for_the_time(void **state)
+static void an_unclear_split_blames_no_node_for_the_time(void **)
 {
-	(void)state;
 	for (unsigned int n = 1; n <= 2; n++) {
 		make_other(text_make(
 			"awk '$2 == \"node%u\" { $1 = sprintf(\"%%.6f\", $1 - 0.002) } 1' " SERIES
 			"maintenance.journal",
 			n));
-		assert_int_equal(call(timeline_main, "timeline", "-c", PAIR, "7", other, NULL), 0);
+		assert_int_equal(call(timeline_main, "timeline", "-c", PAIR, "7", other, nullptr),
+				 0);
 		expect("away: app, about 4.6 s\n");
 		expect("until the other side is back\n");
 	}
 }
 
 /* node1 lost power at 13:42:26.9, and node2, which served, at 13:42:29.8. */
-static void a_node_is_not_lost_before_its_last_line(void **state)
+static void a_node_is_not_lost_before_its_last_line(void **)
 {
-	(void)state;
 	assert_int_equal(call(history_main, "history", "-c", SERIES "../corosync.conf",
-			      SERIES "two-of-three.journal", NULL),
+			      SERIES "two-of-three.journal", nullptr),
 			 0);
 	expect("\n1  2027-01-05 13:42:29  node2  died, hung or was cut off                  8.2 s\n"
 	       "2  2027-01-05 13:42:26  node1  ");
 }
 
-static void a_service_that_is_not_back_has_no_time(void **state)
+static void a_service_that_is_not_back_has_no_time(void **)
 {
-	(void)state;
 	make_other("awk '$1 < 1799151775' " SERIES "pair.journal");
-	assert_int_equal(call(history_main, "history", "-c", PAIR, other, NULL), 0);
+	assert_int_equal(call(history_main, "history", "-c", PAIR, other, nullptr), 0);
 	expect("1  2027-01-05 12:22:40  node1  died, hung or was cut off; fencing failed  not back "
 	       "yet\n");
 }
 
-static void an_incident_is_chosen_by_its_number_or_by_a_time(void **state)
+static void an_incident_is_chosen_by_its_number_or_by_a_time(void **)
 {
 	static const char file[] = "tests/golden/timeline/debian12/never-seen.log";
 
-	(void)state;
 	assert_int_equal(call(timeline_main, "timeline", "-c", PAIR, "-U", "2027-01-04 20:07", file,
-			      NULL),
+			      nullptr),
 			 0);
 	expect("why:  node1 was shut down on purpose");
-	assert_int_equal(
-		call(history_main, "history", "-c", PAIR, "-U", "2027-01-04 20:07", file, NULL), 0);
+	assert_int_equal(call(history_main, "history", "-c", PAIR, "-U", "2027-01-04 20:07", file,
+			      nullptr),
+			 0);
 	expect("\n2  2027-01-04 20:06:46  node1  was shut down");
 	expect_not("node2");
-	assert_int_equal(
-		call(history_main, "history", "-c", PAIR, "-S", "2027-01-04 20:07", file, NULL), 0);
+	assert_int_equal(call(history_main, "history", "-c", PAIR, "-S", "2027-01-04 20:07", file,
+			      nullptr),
+			 0);
 	expect("\n1  2027-01-04 20:07:12  node2  was fenced: Pacemaker started without it");
 	expect_not("node1");
-	refused(call(timeline_main, "timeline", "-c", PAIR, "3", file, NULL), COMMAND_FAILED,
+	refused(call(timeline_main, "timeline", "-c", PAIR, "3", file, nullptr), COMMAND_FAILED,
 		"there is no incident 3");
-	refused(call(timeline_main, "timeline", "0", NULL), COMMAND_USAGE,
+	refused(call(timeline_main, "timeline", "0", nullptr), COMMAND_USAGE,
 		"must be a file, or a number");
-	refused(call(history_main, "history", "-U", "soon", NULL), COMMAND_USAGE,
+	refused(call(history_main, "history", "-U", "soon", nullptr), COMMAND_USAGE,
 		"--until=soon: must be a past time");
-	refused(call(history_main, "history", "-S", "1h", "-U", "2h", NULL), COMMAND_USAGE,
+	refused(call(history_main, "history", "-S", "1h", "-U", "2h", nullptr), COMMAND_USAGE,
 		"must not be before --since");
 }
 
@@ -241,13 +234,13 @@ static void an_incident_is_chosen_by_its_number_or_by_a_time(void **state)
 static unsigned int lines_on_terminal(int (*run)(int argc, char **argv))
 {
 	char *argv[] = { text_make("x"), text_make("--config=" SERIES "../corosync.conf"),
-			 text_make(SERIES "three.journal"), NULL };
+			 text_make(SERIES "three.journal"), nullptr };
 	const char *path = text_make("%s", getenv("PATH"));
 	int saved = dup(STDOUT_FILENO), master, slave;
 	unsigned int lines = 0;
 
 	(void)fflush(stdout);
-	assert_int_equal(openpty(&master, &slave, NULL, NULL, NULL), 0);
+	assert_int_equal(openpty(&master, &slave, nullptr, nullptr, nullptr), 0);
 	assert_true(setenv("PATH", dir, 1) == 0 && dup2(slave, STDOUT_FILENO) >= 0);
 	(void)run_to_exit(run, 3, argv);
 	(void)fflush(stdout);
@@ -260,9 +253,8 @@ static unsigned int lines_on_terminal(int (*run)(int argc, char **argv))
 	return lines;
 }
 
-static void both_answers_fit_on_a_screen(void **state)
+static void both_answers_fit_on_a_screen(void **)
 {
-	(void)state;
 	assert_in_range(lines_on_terminal(history_main), 10, 23);
 	assert_in_range(lines_on_terminal(timeline_main), 10, 23);
 }
@@ -275,7 +267,7 @@ static void both_answers_fit_on_a_screen(void **state)
 	time " one pacemaker-schedulerd[7]:  " FAILED "\n" time                                    \
 	     " one pacemaker-fenced[8]:  " FENCED "\n"
 
-static void each_usual_form_of_a_log_gives_the_same_answer(void **state)
+static void each_usual_form_of_a_log_gives_the_same_answer(void **)
 {
 	static const struct {
 		const char *text;
@@ -299,10 +291,9 @@ static void each_usual_form_of_a_log_gives_the_same_answer(void **state)
 		  "-12-17 19:33:20.250: " },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
 		put("other", forms[i].text, other);
-		assert_int_equal(call(timeline_main, "timeline", "-c", conf, other, NULL), 0);
+		assert_int_equal(call(timeline_main, "timeline", "-c", conf, other, nullptr), 0);
 		expect(text_make("%sthe fencing of two", forms[i].time));
 		expect("why:  Pacemaker had two fenced because a resource failed there.\n");
 		assert_string_equal(err, "");
@@ -311,27 +302,25 @@ static void each_usual_form_of_a_log_gives_the_same_answer(void **state)
 	    "Dec 17 19:33:20.250 [67] one corosync notice  [TOTEM ] A new membership (1.d) was "
 	    "formed. Members left: 2\n",
 	    other);
-	assert_int_equal(call(timeline_main, "timeline", "-c", conf, other, NULL), 0);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, other, nullptr), 0);
 	expect("-12-17 19:33:20.250: two left the ring");
 }
 
-static void a_reversed_journal_gives_the_same_history(void **state)
+static void a_reversed_journal_gives_the_same_history(void **)
 {
 	char file[BLKDEV_PATH_SIZE];
 
-	(void)state;
 	fixture_path("out", file);
 	make_other("tac " SERIES "pair.journal");
-	assert_int_equal(call(history_main, "history", "-c", PAIR, other, NULL), 0);
+	assert_int_equal(call(history_main, "history", "-c", PAIR, other, nullptr), 0);
 	assert_int_equal(system(text_make("diff " SERIES "pair.history %s", file)), 0);
 }
 
-static void hosts_that_are_no_nodes_and_wrapped_lines_are_named(void **state)
+static void hosts_that_are_no_nodes_and_wrapped_lines_are_named(void **)
 {
-	(void)state;
 	put("other", "1766000000.0 db2 corosync[7]: [TOTEM ] FAILED TO RECEIVE\nrest of a line\n",
 	    other);
-	assert_int_equal(call(history_main, "history", "-c", conf, other, NULL), 0);
+	assert_int_equal(call(history_main, "history", "-c", conf, other, nullptr), 0);
 	expect("not read: the journal of db2: no node has this name\n");
 	assert_non_null(strstr(err, "the host db2 is no node of corosync.conf"));
 	assert_non_null(strstr(err, "line 2 begins with no time"));
@@ -358,5 +347,5 @@ int main(void)
 		MACHINE_TEST(hosts_that_are_no_nodes_and_wrapped_lines_are_named),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -8,7 +8,7 @@
 #define TOTEM(token, consensus)                                                                    \
 	(&(struct policy){ .token_ms = (token), .consensus_ms = (consensus) })
 
-static void a_token_has_its_times(void **state)
+static void a_token_has_its_times(void **)
 {
 	/* 3000 is corosync's default; with it three nodes have 3650 in force. */
 	static const struct {
@@ -36,7 +36,6 @@ static void a_token_has_its_times(void **state)
 		{ 200000, 240000, 0, 120000, 60000, 120000, TIMES_BY_MOST },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		struct times_suggestion s;
 
@@ -48,7 +47,7 @@ static void a_token_has_its_times(void **state)
 	}
 }
 
-static void a_store_raises_the_times_but_not_the_token(void **state)
+static void a_store_raises_the_times_but_not_the_token(void **)
 {
 	static const struct {
 		struct times_rounds rounds;
@@ -60,7 +59,6 @@ static void a_store_raises_the_times_but_not_the_token(void **state)
 	};
 	struct times_suggestion usual;
 
-	(void)state;
 	times_suggest(TOTEM(3000, 3600), 0, &usual);
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		struct policy p = times_for_store(&usual.policy, table[i].rounds);
@@ -79,9 +77,8 @@ static void a_store_raises_the_times_but_not_the_token(void **state)
 }
 
 /* Suggested times are never refused, and the survivors agree before totem's next ring. */
-static void a_suggestion_is_allowed_for_every_token(void **state)
+static void a_suggestion_is_allowed_for_every_token(void **)
 {
-	(void)state;
 	for (uint32_t token = 50; token < 20000; token += 7) {
 		struct times_suggestion s;
 		struct times_advance a;
@@ -100,7 +97,7 @@ static void a_suggestion_is_allowed_for_every_token(void **state)
 	}
 }
 
-static void a_line_has_its_times(void **state)
+static void a_line_has_its_times(void **)
 {
 	static const struct {
 		uint32_t token, consensus, round_trip;
@@ -118,7 +115,6 @@ static void a_line_has_its_times(void **state)
 		{ 6000, 100, 150, 6000, 7200, 4000, TIMES_BY_LINE },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		struct times_suggestion s;
 
@@ -148,9 +144,8 @@ static void check_line(uint32_t token, uint32_t consensus, uint32_t round_trip)
 			 round_trip, p->token_ms, p->consensus_ms, p->dead_ms);
 }
 
-static void lost_packets_cost_neither_the_lease_nor_the_quorum_on_any_line(void **state)
+static void lost_packets_cost_neither_the_lease_nor_the_quorum_on_any_line(void **)
 {
-	(void)state;
 	for (uint32_t token = 50; token < 60000; token += token / 4) {
 		for (uint32_t ms = 1; ms < TIMES_ROUND_TRIP_MS_MAX; ms += 1 + ms / 5) {
 			check_line(token, token + token / 5, ms);
@@ -162,7 +157,7 @@ static void lost_packets_cost_neither_the_lease_nor_the_quorum_on_any_line(void 
 }
 
 /* The advised value is enough. None is advised if it would make a failover longer. */
-static void a_token_that_is_raised_as_advised_makes_a_failover_shorter(void **state)
+static void a_token_that_is_raised_as_advised_makes_a_failover_shorter(void **)
 {
 	static const struct {
 		uint32_t token, consensus, dead;
@@ -179,7 +174,6 @@ static void a_token_that_is_raised_as_advised_makes_a_failover_shorter(void **st
 		{ 1000, 1200, 25000, 24790, true, false },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		struct policy p = { .dead_ms = table[i].dead,
 				    .timeout_ms = table[i].dead / 2,
@@ -222,7 +216,7 @@ static void configure(unsigned int token, unsigned int timeout, unsigned int syn
 
 static void prints(const char *phrase)
 {
-	if (strstr(out, phrase) == NULL)
+	if (strstr(out, phrase) == nullptr)
 		fail_msg("no '%s' in:\n%s", phrase, out);
 }
 
@@ -237,11 +231,10 @@ static void validate(const char *form)
 	assert_int_equal(system(words), 0);
 }
 
-static void a_file_is_judged_where_it_is_named(void **state)
+static void a_file_is_judged_where_it_is_named(void **)
 {
-	(void)state;
 	configure(1000, 375, 750, 750);
-	assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 0);
+	assert_int_equal(call(timing_main, "timing", "-c", conf, nullptr), 0);
 	prints("detection         2200 ms");
 	prints("takeover (X)      1703 ms");
 	prints("decision           469 ms");
@@ -255,33 +248,31 @@ static void a_file_is_judged_where_it_is_named(void **state)
 	assert_null(strstr(out, "warning"));
 	assert_null(strstr(out, "to shorten"));
 	configure(1000, 450, 900, 900);
-	assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 0);
+	assert_int_equal(call(timing_main, "timing", "-c", conf, nullptr), 0);
 	prints("the survivors agree 269 ms too late for corosync's next membership");
 	prints("failover          2313 ms");
 	prints("\nto shorten a failover by a second or two: raise totem.token by 140 ms, or, if "
 	       "the storage is fast enough, set dead_ms: 750, timeout: 375 and sync_timeout: "
 	       "750\n");
 	configure(300, 450, 900, 900);
-	assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 0);
+	assert_int_equal(call(timing_main, "timing", "-c", conf, nullptr), 0);
 	prints("the takeover time, which is longer than detection");
 	prints("warning: the takeover time is 1383 ms longer than corosync needs to notice a dead "
 	       "node, which delays each failover; raise totem.token by 840 ms, or, if the storage "
 	       "is fast enough, raise it by 110 ms and set dead_ms: 320");
-	refused(call(timing_main, "timing", "-o", "yaml", NULL), 2, "text, xml or json");
-	refused(call(timing_main, "timing", "-c", "/nonexistent/x", NULL), 1, "/nonexistent/x");
+	refused(call(timing_main, "timing", "-o", "yaml", nullptr), 2, "text, xml or json");
+	refused(call(timing_main, "timing", "-c", "/nonexistent/x", nullptr), 1, "/nonexistent/x");
 }
 
 static struct timing_view view;
 
-static int show_view(int argc, char **argv)
+static int show_view(int, char **)
 {
-	(void)argc;
-	(void)argv;
 	timing_print(&view);
 	return 0;
 }
 
-static void lengthened_times_are_shown_without_advice(void **state)
+static void lengthened_times_are_shown_without_advice(void **)
 {
 	static struct ipc_status live = { .arb.slow_round_ms = 1410 };
 	struct policy given = { .token_ms = 3000,
@@ -292,24 +283,23 @@ static void lengthened_times_are_shown_without_advice(void **state)
 				.rest_ms = 10000,
 				.stretch_ms = 12 * 1410 };
 
-	(void)state;
 	timing_derive(&given);
 	view = (struct timing_view){ .source = "a test",
 				     .live = &live,
 				     .outlook.beat_ms_max = 1200 };
 	view.policy = timing_lengthened(&given, 1200);
 	view.advance = times_advance(&view.policy, timing_own_takeover_ms(&view.policy), 1200);
-	assert_int_equal(call(show_view, "timing", NULL), 0);
+	assert_int_equal(call(show_view, "timing", nullptr), 0);
 	prints("slow heartbeat    1200 ms");
 	prints("long lease       40000 ms");
 	prints("corosync waits for 18720 ms");
 	assert_null(strstr(out, "warning"));
 	view.policy.stretch_ms = 0;
-	assert_int_equal(call(show_view, "timing", NULL), 0);
+	assert_int_equal(call(show_view, "timing", nullptr), 0);
 	prints("loses quorum in a failover");
 }
 
-static void rest_shortens_the_pause_that_end_consensus_tolerates(void **state)
+static void rest_shortens_the_pause_that_end_consensus_tolerates(void **)
 {
 	struct policy p = { .token_ms = 1000,
 			    .consensus_ms = 20000,
@@ -319,34 +309,31 @@ static void rest_shortens_the_pause_that_end_consensus_tolerates(void **state)
 			    .sync_timeout_ms = 1500,
 			    .rest_ms = 10000 };
 
-	(void)state;
 	timing_derive(&p);
 	assert_int_equal(times_tolerance(&p, false).node_pause_ms, 1875);
 }
 
 /* With votequorum's defaults nothing but these two is in the way. */
-static void missing_times_are_named_alone(void **state)
+static void missing_times_are_named_alone(void **)
 {
-	(void)state;
 	write_conf("totem {\n token: 3000\n}\nnodelist {\n node {\n  nodeid: 1\n }\n node {\n"
 		   "  nodeid: 2\n }\n}\nquorum {\n provider: corosync_votequorum\n"
 		   " device {\n  model: qarb\n  qarb {\n"
 		   "   disk: x\n  }\n }\n}\n");
-	assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 0);
+	assert_int_equal(call(timing_main, "timing", "-c", conf, nullptr), 0);
 	prints("which delays each failover; set timeout: 1125 and sync_timeout: 2250\n");
 }
 
-static void a_suggestion_does_not_need_a_good_configuration(void **state)
+static void a_suggestion_does_not_need_a_good_configuration(void **)
 {
-	(void)state;
 	configure(1000, 10, 10, 900);
-	assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 1);
-	assert_int_equal(call(timing_main, "timing", "--suggest", "-c", conf, NULL), 0);
+	assert_int_equal(call(timing_main, "timing", "-c", conf, nullptr), 1);
+	assert_int_equal(call(timing_main, "timing", "--suggest", "-c", conf, nullptr), 0);
 	prints("dead_ms            750 ms  three quarters of the token");
 	prints("timeout            375 ms");
 	prints("sync_timeout       750 ms");
 	configure(300, 10, 10, 900);
-	assert_int_equal(call(timing_main, "timing", "--suggest", "-c", conf, NULL), 0);
+	assert_int_equal(call(timing_main, "timing", "--suggest", "-c", conf, nullptr), 0);
 	prints("dead_ms            320 ms  the smallest");
 	prints("timeout            160 ms");
 	prints("sync_timeout       320 ms");
@@ -354,36 +341,36 @@ static void a_suggestion_does_not_need_a_good_configuration(void **state)
 	prints("raise totem.token by 110 ms");
 }
 
-static void a_suggestion_for_a_line_says_what_it_costs(void **state)
+static void a_suggestion_for_a_line_says_what_it_costs(void **)
 {
-	(void)state;
 	configure(3000, 1125, 2250, 2250);
-	assert_int_equal(call(timing_main, "timing", "-s", "--round-trip=30", "-c", conf, NULL), 0);
+	assert_int_equal(call(timing_main, "timing", "-s", "--round-trip=30", "-c", conf, nullptr),
+			 0);
 	prints("cost                 0 ms");
 	assert_null(strstr(out, "totem {"));
-	assert_int_equal(call(timing_main, "timing", "--round-trip=150", "-c", conf, NULL), 0);
+	assert_int_equal(call(timing_main, "timing", "--round-trip=150", "-c", conf, nullptr), 0);
 	prints("cost              4620 ms");
 	prints("totem {\n  token: 5100\n}\nquorum {");
 	prints("dead_ms: 4000");
-	assert_int_equal(
-		call(timing_main, "timing", "--round-trip=150", "-o", "json", "-c", conf, NULL), 0);
+	assert_int_equal(call(timing_main, "timing", "--round-trip=150", "-o", "json", "-c", conf,
+			      nullptr),
+			 0);
 	prints("\"token_ms\": 5100");
 	validate("json");
 	write_conf("totem {\n consensus: 600\n}\nnodelist {\n node {\n  nodeid: 1\n }\n}\n");
-	assert_int_equal(call(timing_main, "timing", "--round-trip=150", "-c", conf, NULL), 0);
+	assert_int_equal(call(timing_main, "timing", "--round-trip=150", "-c", conf, nullptr), 0);
 	prints("  token: 5100\n  consensus: 6120\n");
-	refused(call(timing_main, "timing", "--round-trip=0", NULL), 2, "1 to 10000");
-	refused(call(timing_main, "timing", "--round-trip=150ms", NULL), 2, "1 to 10000");
+	refused(call(timing_main, "timing", "--round-trip=0", nullptr), 2, "1 to 10000");
+	refused(call(timing_main, "timing", "--round-trip=150ms", nullptr), 2, "1 to 10000");
 }
 
 /* Times for another token than the cluster's would be no help. */
-static void a_suggestion_needs_a_token_and_nodes_that_are_understood(void **state)
+static void a_suggestion_needs_a_token_and_nodes_that_are_understood(void **)
 {
 	static const char *const token[] = { "abc", "0", "-1", "3600001", "1s" };
 	static char text[8192];
 	size_t at;
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(token); i++) {
 		char line[64];
 
@@ -392,7 +379,7 @@ static void a_suggestion_needs_a_token_and_nodes_that_are_understood(void **stat
 			       token[i]);
 		(void)snprintf(line, sizeof(line), "totem.token = %s: must be", token[i]);
 		write_conf(text);
-		refused(call(timing_main, "timing", "-s", "-c", conf, NULL), 1, line);
+		refused(call(timing_main, "timing", "-s", "-c", conf, nullptr), 1, line);
 	}
 	at = (size_t)snprintf(text, sizeof(text), "totem {\n token: 1000\n}\nnodelist {\n");
 	for (int i = 1; i <= NODES_MAX + 1; i++)
@@ -400,61 +387,58 @@ static void a_suggestion_needs_a_token_and_nodes_that_are_understood(void **stat
 				       i);
 	(void)snprintf(text + at, sizeof(text) - at, "}\n");
 	write_conf(text);
-	refused(call(timing_main, "timing", "-s", "-c", conf, NULL), 1, "at most 64 nodes");
+	refused(call(timing_main, "timing", "-s", "-c", conf, nullptr), 1, "at most 64 nodes");
 }
 
-static void a_short_consensus_and_totems_heartbeat_are_counted(void **state)
+static void a_short_consensus_and_totems_heartbeat_are_counted(void **)
 {
 	static const char rest[] = "}\nnodelist {\n node {\n  nodeid: 1\n }\n}\n";
 	char text[256];
 
-	(void)state;
 	(void)snprintf(text, sizeof(text), "totem {\n consensus: 600\n%s", rest);
 	write_conf(text);
-	assert_int_equal(call(timing_main, "timing", "-s", "-c", conf, NULL), 0);
+	assert_int_equal(call(timing_main, "timing", "-s", "-c", conf, nullptr), 0);
 	prints("the survivors agree 151 ms before");
 	prints("note: leave out totem.consensus");
 	assert_null(strstr(out, "warning"));
 	(void)snprintf(text, sizeof(text), "totem {\n heartbeat_failures_allowed: 1\n%s", rest);
 	write_conf(text);
-	assert_int_equal(call(timing_main, "timing", "-s", "-c", conf, NULL), 0);
+	assert_int_equal(call(timing_main, "timing", "-s", "-c", conf, nullptr), 0);
 	prints("too late for corosync's next membership, which takes 3764 ms or more");
-	assert_int_equal(call(timing_main, "timing", "-s", "-o", "xml", "-c", conf, NULL), 0);
+	assert_int_equal(call(timing_main, "timing", "-s", "-o", "xml", "-c", conf, nullptr), 0);
 	prints(" keeps_quorum=\"false\"");
 	prints("change=\"remove totem.heartbeat_failures_allowed\"");
 }
 
-static void its_forms_for_programs_are_what_the_schemas_say(void **state)
+static void its_forms_for_programs_are_what_the_schemas_say(void **)
 {
-	(void)state;
 	configure(1000, 450, 900, 900);
-	assert_int_equal(call(timing_main, "timing", "-o", "xml", "-c", conf, NULL), 0);
+	assert_int_equal(call(timing_main, "timing", "-o", "xml", "-c", conf, nullptr), 0);
 	validate("xml");
-	assert_int_equal(call(timing_main, "timing", "-s", "-o", "xml", "-c", conf, NULL), 0);
+	assert_int_equal(call(timing_main, "timing", "-s", "-o", "xml", "-c", conf, nullptr), 0);
 	prints("<suggestion dead_ms=\"750\" timeout_ms=\"375\" sync_timeout_ms=\"750\"");
 	prints("<advance in_time=\"true\" decided_ms=\"1891\" ring_ms=\"2000\" left_ms=\"109\"");
 	prints(" keeps_quorum=\"true\"");
 	validate("xml");
-	assert_int_equal(call(timing_main, "timing", "-o", "json", "-c", conf, NULL), 0);
+	assert_int_equal(call(timing_main, "timing", "-o", "json", "-c", conf, nullptr), 0);
 	validate("json");
-	assert_int_equal(call(timing_main, "timing", "-s", "-o", "json", "-c", conf, NULL), 0);
+	assert_int_equal(call(timing_main, "timing", "-s", "-o", "json", "-c", conf, nullptr), 0);
 	prints("\"dead_ms\": 750");
 	prints("\"missing_ms\": 269");
 	validate("json");
 }
 
 /* A word too many must not be ignored: `timing my.conf` would show the running daemon. */
-static void a_word_too_many_is_refused_in_one_line(void **state)
+static void a_word_too_many_is_refused_in_one_line(void **)
 {
-	(void)state;
-	refused(call(timing_main, "timing", "my.conf", NULL), 2, "'my.conf'");
-	refused(call(timing_main, "timing", "-c", conf, "my.conf", NULL), 2, "'my.conf'");
-	refused(call(status_main, "status", "san1", NULL), 2, "'san1'");
-	refused(call(why_main, "why", "-o", "json", "1", NULL), 2, "'1'");
-	refused(call(trace_main, "trace", "file", NULL), 2, "'file'");
-	refused(call(evict_main, "evict", "a", "b", NULL), 2, "unexpected argument 'b'");
-	refused(call(poison_main, "poison", NULL), 2, "one node is needed");
-	refused(call(replay_main, "replay", NULL), 2, "one file is needed");
+	refused(call(timing_main, "timing", "my.conf", nullptr), 2, "'my.conf'");
+	refused(call(timing_main, "timing", "-c", conf, "my.conf", nullptr), 2, "'my.conf'");
+	refused(call(status_main, "status", "san1", nullptr), 2, "'san1'");
+	refused(call(why_main, "why", "-o", "json", "1", nullptr), 2, "'1'");
+	refused(call(trace_main, "trace", "file", nullptr), 2, "'file'");
+	refused(call(evict_main, "evict", "a", "b", nullptr), 2, "unexpected argument 'b'");
+	refused(call(poison_main, "poison", nullptr), 2, "one node is needed");
+	refused(call(replay_main, "replay", nullptr), 2, "one file is needed");
 }
 
 static int (*not_as_root)(int argc, char **argv);
@@ -470,29 +454,27 @@ static int as_nobody(int argc, char **argv)
 	return exit_code;
 }
 
-static void a_file_that_may_not_be_read_has_its_exit_code(void **state)
+static void a_file_that_may_not_be_read_has_its_exit_code(void **)
 {
 	static int (*const commands[])(int argc, char **argv) = { check_main, timing_main,
 								  explain_main };
 
-	(void)state;
 	configure(1000, 450, 900, 900);
 	assert_int_equal(chmod(conf, 0), 0);
 	for (size_t i = 0; i < ARRAY_SIZE(commands); i++) {
 		not_as_root = commands[i];
-		refused(call(as_nobody, "command", "-c", conf, NULL), 5, "Permission denied");
-		refused(call(commands[i], "command", "-c", "/nonexistent", NULL), 1,
+		refused(call(as_nobody, "command", "-c", conf, nullptr), 5, "Permission denied");
+		refused(call(commands[i], "command", "-c", "/nonexistent", nullptr), 1,
 			"No such file");
 	}
 	not_as_root = timing_main;
-	refused(call(as_nobody, "timing", "-s", "-c", conf, NULL), 5, "Permission denied");
+	refused(call(as_nobody, "timing", "-s", "-c", conf, nullptr), 5, "Permission denied");
 	assert_int_equal(chmod(conf, 0600), 0);
 }
 
-static void a_trace_that_cannot_be_read_to_its_end_is_not_the_same(void **state)
+static void a_trace_that_cannot_be_read_to_its_end_is_not_the_same(void **)
 {
-	(void)state;
-	refused(call(replay_main, "replay", "/", NULL), 1, "/: Is a directory");
+	refused(call(replay_main, "replay", "/", nullptr), 1, "/: Is a directory");
 }
 
 int main(void)

@@ -22,7 +22,7 @@ static void two_nodes(struct policy *p)
 	timing_derive(p);
 }
 
-static void each_unsafe_value_is_named(void **state)
+static void each_unsafe_value_is_named(void **)
 {
 	static const struct {
 		size_t at;
@@ -48,7 +48,6 @@ static void each_unsafe_value_is_named(void **state)
 		{ offsetof(struct policy, late_ms), 449, TIMING_LATE_RANGE },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		struct policy p;
 
@@ -60,13 +59,12 @@ static void each_unsafe_value_is_named(void **state)
 	}
 }
 
-static void a_settle_time_beyond_the_wait_of_corosync_is_unsafe(void **state)
+static void a_settle_time_beyond_the_wait_of_corosync_is_unsafe(void **)
 {
 	static const uint32_t values[] = {
 		608, 720, 900, 100000, 0x7fffffff, 0xffffff4c, 0xffffffff
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(values); i++) {
 		struct policy p;
 
@@ -76,11 +74,10 @@ static void a_settle_time_beyond_the_wait_of_corosync_is_unsafe(void **state)
 	}
 }
 
-static void everything_follows_from_dead_ms(void **state)
+static void everything_follows_from_dead_ms(void **)
 {
 	struct policy p;
 
-	(void)state;
 	two_nodes(&p);
 	assert_int_equal(p.interval_ms, 113);
 	assert_int_equal(p.hold_ms, 450);
@@ -92,11 +89,10 @@ static void everything_follows_from_dead_ms(void **state)
 	assert_int_equal(timing_check(&p), TIMING_OK);
 }
 
-static void what_is_given_is_not_derived(void **state)
+static void what_is_given_is_not_derived(void **)
 {
 	struct policy p;
 
-	(void)state;
 	memset(&p, 0, sizeof(p));
 	p.dead_ms = 900;
 	p.sync_timeout_ms = 900;
@@ -117,11 +113,10 @@ static void what_is_given_is_not_derived(void **state)
 	assert_int_equal(p.margin_ms, 7);
 }
 
-static void settle_is_no_longer_than_the_detection_of_totem(void **state)
+static void settle_is_no_longer_than_the_detection_of_totem(void **)
 {
 	struct policy p;
 
-	(void)state;
 	two_nodes(&p);
 	p.settle_ms = 0;
 	p.token_ms = 100;
@@ -136,12 +131,11 @@ static void settle_is_no_longer_than_the_detection_of_totem(void **state)
 	assert_int_equal(timing_detection_ms(&p), 0);
 }
 
-static void x_covers_hold_poll_and_votequorum_with_both_clocks_wrong(void **state)
+static void x_covers_hold_poll_and_votequorum_with_both_clocks_wrong(void **)
 {
 	struct policy p;
 	struct timings t;
 
-	(void)state;
 	two_nodes(&p);
 	t = timing_of(&p);
 	assert_int_equal(t.counted_ms, 1350);
@@ -165,9 +159,8 @@ static void x_covers_hold_poll_and_votequorum_with_both_clocks_wrong(void **stat
 	assert_true(timing_takeover_ms(&t) > (uint64_t)4 * UINT32_MAX);
 }
 
-static void every_dead_ms_in_range_derives_safe_times(void **state)
+static void every_dead_ms_in_range_derives_safe_times(void **)
 {
-	(void)state;
 	for (uint32_t dead_ms = DEAD_MS_MIN; dead_ms <= DEAD_MS_MAX; dead_ms++) {
 		struct policy p;
 
@@ -184,7 +177,7 @@ static void every_dead_ms_in_range_derives_safe_times(void **state)
 	}
 }
 
-static void without_dead_ms_it_follows_from_the_token_and_what_is_given(void **state)
+static void without_dead_ms_it_follows_from_the_token_and_what_is_given(void **)
 {
 	static const struct {
 		uint32_t token, timeout, sync, dead;
@@ -201,7 +194,6 @@ static void without_dead_ms_it_follows_from_the_token_and_what_is_given(void **s
 		{ 3600000, 3600000, 3600000, DEAD_MS_MAX },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		struct policy p;
 
@@ -218,7 +210,7 @@ static void without_dead_ms_it_follows_from_the_token_and_what_is_given(void **s
 }
 
 /* Configurations without dead_ms were made for 900, and a new version must take them. */
-static void what_fits_a_dead_ms_of_900_fits_without_one(void **state)
+static void what_fits_a_dead_ms_of_900_fits_without_one(void **)
 {
 	static const uint32_t tokens[] = { 100, 300, 1000, 1650, 3000, 26000, 200000 };
 	static const uint32_t timeouts[] = { 225, 450, 1000, 10000 };
@@ -242,7 +234,6 @@ static void what_fits_a_dead_ms_of_900_fits_without_one(void **state)
 	enum { GIVEN = ARRAY_SIZE(given) };
 	uint32_t accepted = 0;
 
-	(void)state;
 	for (uint32_t i = 0; i < 7 * 4 * 5 * GIVEN * GIVEN; i++) {
 		struct policy p;
 		struct policy before;
@@ -284,5 +275,5 @@ int main(void)
 		cmocka_unit_test(what_fits_a_dead_ms_of_900_fits_without_one),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -99,18 +99,17 @@ static void live(uint64_t from_ms)
 	record();
 }
 
-static int start(void **state)
+static int start(void **)
 {
 	struct identity me = { .node_id = 1, .incarnation = 77, .now_ms = 4900 };
 	int fd;
 
-	(void)state;
-	if (shm == NULL) {
+	if (shm == nullptr) {
 		shm = shm_create();
 		tracer = calloc(1, sizeof(*tracer));
 		protocol = calloc(1, sizeof(*protocol));
 	}
-	assert_true(shm != NULL && tracer != NULL && protocol != NULL);
+	assert_true(shm != nullptr && tracer != nullptr && protocol != nullptr);
 	QUEUE_INIT(&shm->trace);
 	atomic_store(&shm->snapshot_wanted, 0);
 	(void)snprintf(path, sizeof(path), "/tmp/test_tracer.XXXXXX");
@@ -123,12 +122,11 @@ static int start(void **state)
 	return 0;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
-	if (file != NULL)
+	if (file != nullptr)
 		(void)fclose(file);
-	file = NULL;
+	file = nullptr;
 	(void)unlink(path);
 	return 0;
 }
@@ -136,7 +134,7 @@ static int end(void **state)
 static int replay(void)
 {
 	char name[] = "replay";
-	char *argv[] = { name, path, NULL };
+	char *argv[] = { name, path, nullptr };
 
 	(void)fflush(file);
 	return replay_main(2, argv);
@@ -163,34 +161,31 @@ static void forge(const char *from, const char *to)
 	(void)fclose(f);
 }
 
-static void a_trace_from_the_start_replays(void **state)
+static void a_trace_from_the_start_replays(void **)
 {
-	(void)state;
 	configure();
 	live(6000);
 	assert_int_equal(replay(), COMMAND_DONE);
 }
 
-static void several_arbiters_do_not_interrupt_the_trace(void **state)
+static void several_arbiters_do_not_interrupt_the_trace(void **)
 {
 	bool logged = false;
 
-	(void)state;
 	arbiter_count = 3;
 	configure();
 	arbiter_count = 1;
 	record();
 	assert_non_null(freopen(path, "r", file));
-	while (fgets(line, sizeof(line), file) != NULL) {
+	while (fgets(line, sizeof(line), file) != nullptr) {
 		assert_null(strstr(line, "snapshot"));
-		logged = logged || strstr(line, "id=corosync_up") != NULL;
+		logged = logged || strstr(line, "id=corosync_up") != nullptr;
 	}
 	assert_true(logged);
 }
 
-static void an_action_that_differs_is_found(void **state)
+static void an_action_that_differs_is_found(void **)
 {
-	(void)state;
 	configure();
 	live(6000);
 	forge("action publish arbiter=0 token=0 generation=1 ",
@@ -198,9 +193,8 @@ static void an_action_that_differs_is_found(void **state)
 	assert_int_equal(replay(), COMMAND_FAILED);
 }
 
-static void an_event_that_differs_is_found(void **state)
+static void an_event_that_differs_is_found(void **)
 {
-	(void)state;
 	configure();
 	live(6000);
 	forge("life=0xabcdef", "life=0xabcdee");
@@ -208,13 +202,12 @@ static void an_event_that_differs_is_found(void **state)
 }
 
 /* The scenario QnetdReplayed has recorded it (testing.md). */
-static void a_recorded_failover_with_a_qnetd_replays(void **state)
+static void a_recorded_failover_with_a_qnetd_replays(void **)
 {
 	FILE *golden = fopen("tests/golden/trace/qnetd-failover", "re");
 
-	(void)state;
 	assert_non_null(golden);
-	while (fgets(line, sizeof(line), golden) != NULL)
+	while (fgets(line, sizeof(line), golden) != nullptr)
 		assert_true(fputs(line, file) >= 0);
 	(void)fclose(golden);
 	assert_int_equal(replay(), COMMAND_DONE);
@@ -222,20 +215,18 @@ static void a_recorded_failover_with_a_qnetd_replays(void **state)
 	assert_int_equal(replay(), COMMAND_FAILED);
 }
 
-static void a_trace_without_a_beginning_is_refused(void **state)
+static void a_trace_without_a_beginning_is_refused(void **)
 {
-	(void)state;
 	(void)queue_take(&shm->trace.queue, line, TRACELINE_SIZE);
 	configure();
 	live(6000);
 	assert_int_equal(replay(), COMMAND_FAILED);
 }
 
-static void a_trace_from_a_snapshot_on_replays(void **state)
+static void a_trace_from_a_snapshot_on_replays(void **)
 {
 	struct event e;
 
-	(void)state;
 	configure();
 	live(6000);
 	rewind(file);
@@ -286,9 +277,8 @@ static void snapshot_and_tick(bool sum)
 	assert_int_equal(fwrite(line, 1, length + 1, file), length + 1);
 }
 
-static void a_damaged_snapshot_is_refused(void **state)
+static void a_damaged_snapshot_is_refused(void **)
 {
-	(void)state;
 	snapshot_and_tick(true);
 	assert_int_equal(replay(), COMMAND_DONE);
 	/* The incarnation. */
@@ -296,19 +286,17 @@ static void a_damaged_snapshot_is_refused(void **state)
 	assert_int_equal(replay(), COMMAND_FAILED);
 }
 
-static void a_snapshot_without_a_sum_is_refused(void **state)
+static void a_snapshot_without_a_sum_is_refused(void **)
 {
-	(void)state;
 	snapshot_and_tick(false);
 	assert_int_equal(replay(), COMMAND_FAILED);
 }
 
-static void a_full_queue_ends_the_trace_until_a_snapshot(void **state)
+static void a_full_queue_ends_the_trace_until_a_snapshot(void **)
 {
 	uint32_t snapshots = 0;
 	uint32_t length;
 
-	(void)state;
 	configure();
 	record();
 	for (uint64_t t = 6000; !tracer->broken && t < 6000000; t += 50) {
@@ -330,7 +318,7 @@ static void a_full_queue_ends_the_trace_until_a_snapshot(void **state)
 	rewind(file);
 	file = freopen(path, "r+", file);
 	assert_non_null(file);
-	while (fgets(line, sizeof(line), file) != NULL) {
+	while (fgets(line, sizeof(line), file) != nullptr) {
 		length = (uint32_t)strlen(line);
 		if (length > 9 && strncmp(line, "snapshot ", 9) == 0)
 			snapshots++;
@@ -338,16 +326,15 @@ static void a_full_queue_ends_the_trace_until_a_snapshot(void **state)
 	assert_int_equal(snapshots, 1);
 }
 
-static void a_line_cut_by_a_crash_ends_the_trace(void **state)
+static void a_line_cut_by_a_crash_ends_the_trace(void **)
 {
-	(void)state;
 	configure();
 	live(6000);
 	assert_true(fputs("event tick now=9", file) >= 0);
 	assert_int_equal(replay(), COMMAND_DONE);
 }
 
-static void a_lost_arbiter_is_an_event_but_its_repeated_failures_are_not(void **state)
+static void a_lost_arbiter_is_an_event_but_its_repeated_failures_are_not(void **)
 {
 	static const struct {
 		enum event_type type;
@@ -360,7 +347,6 @@ static void a_lost_arbiter_is_an_event_but_its_repeated_failures_are_not(void **
 		{ EVENT_TICK, LOG_READ_FAILED, false },	 { EVENT_TICK, LOG_POLL_LATE, false },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
 		atomic_store(&shm->trace_event, false);
 		actions.count = table[i].log != LOG_EVENT_COUNT;
@@ -391,5 +377,5 @@ int main(void)
 		cmocka_unit_test_setup_teardown(a_line_cut_by_a_crash_ends_the_trace, start, end),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

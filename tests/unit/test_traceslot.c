@@ -29,11 +29,10 @@ static void check_slots(uint64_t mask)
 	}
 }
 
-static void a_read_in_which_every_byte_changed_fits_the_longest_line(void **state)
+static void a_read_in_which_every_byte_changed_fits_the_longest_line(void **)
 {
 	struct event e;
 
-	(void)state;
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		fixture_slot(&slots[i].slot);
 		slots[i].copy = 1;
@@ -43,12 +42,11 @@ static void a_read_in_which_every_byte_changed_fits_the_longest_line(void **stat
 	check_slots(UINT64_MAX);
 }
 
-static void an_unchanged_slot_takes_no_room(void **state)
+static void an_unchanged_slot_takes_no_room(void **)
 {
 	struct event e;
 	size_t first;
 
-	(void)state;
 	fixture_slot(&slots[0].slot);
 	fixture_slot(&slots[1].slot);
 	read_event(&e, 3);
@@ -70,12 +68,11 @@ static void an_unchanged_slot_takes_no_room(void **state)
 	assert_non_null(strstr(line, " s0="));
 }
 
-static void a_slot_that_could_not_be_read_and_comes_back_is_traced_whole(void **state)
+static void a_slot_that_could_not_be_read_and_comes_back_is_traced_whole(void **)
 {
 	struct event e;
 	struct slot kept;
 
-	(void)state;
 	fixture_slot(&slots[2].slot);
 	read_event(&e, 4);
 	pass_event(&e);
@@ -90,12 +87,11 @@ static void a_slot_that_could_not_be_read_and_comes_back_is_traced_whole(void **
 	check_slots(4);
 }
 
-static void a_random_walk_of_slots_is_read_back_step_by_step(void **state)
+static void a_random_walk_of_slots_is_read_back_step_by_step(void **)
 {
 	struct event e;
 	uint64_t random = 88172645463325252u;
 
-	(void)state;
 	for (uint32_t step = 0; step < 3000; step++) {
 		uint32_t i;
 		struct slot *s;
@@ -131,7 +127,7 @@ static void a_random_walk_of_slots_is_read_back_step_by_step(void **state)
 	}
 }
 
-static void wrong_slots_of_a_read_are_refused(void **state)
+static void wrong_slots_of_a_read_are_refused(void **)
 {
 	static const char *const wrong[] = {
 		" s0=ok",
@@ -154,7 +150,6 @@ static void wrong_slots_of_a_read_are_refused(void **state)
 	char text[200];
 	uint32_t column;
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 		int length = snprintf(text, sizeof(text),
 				      "event read_done now=1 entropy=0x0 arbiter=0 token=1 "
@@ -180,5 +175,5 @@ int main(void)
 				       fresh_state),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -2,7 +2,6 @@
 /* A user who searches codes.md and qarbd(8) for a code of `health` or of the log finds it. */
 #include <setjmp.h>
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -26,9 +25,8 @@ static void append_page(const char *path)
 	assert_int_equal(fclose(f), 0);
 }
 
-static int read_pages(void **state)
+static int read_pages(void **)
 {
-	(void)state;
 	append_page("doc/reference/codes.md");
 	append_page("doc/man/qarbd.8");
 	return 0;
@@ -39,7 +37,7 @@ static bool has(const char *before, const char *code, const char *after)
 	char text[100];
 
 	(void)snprintf(text, sizeof(text), "%s%s%s", before, code, after);
-	return strstr(pages, text) != NULL;
+	return strstr(pages, text) != nullptr;
 }
 
 /* The manual page has a code as the only, the first or the last word of an item. */
@@ -50,16 +48,14 @@ static void assert_documented(const char *code)
 		fail_msg("neither doc/reference/codes.md nor qarbd(8) has %s", code);
 }
 
-static void every_problem_is_documented(void **state)
+static void every_problem_is_documented(void **)
 {
-	(void)state;
 	for (size_t i = 0; i < PROBLEM_COUNT; i++)
 		assert_documented(problem_types[i].code);
 }
 
-static void every_log_event_from_warning_up_is_documented(void **state)
+static void every_log_event_from_warning_up_is_documented(void **)
 {
-	(void)state;
 	for (size_t i = 0; i < LOG_EVENT_COUNT; i++)
 		if (log_event_types[i].level <= LEVEL_WARNING)
 			assert_documented(log_event_types[i].word);
@@ -72,5 +68,5 @@ int main(void)
 		cmocka_unit_test(every_log_event_from_warning_up_is_documented),
 	};
 
-	return cmocka_run_group_tests(tests, read_pages, NULL);
+	return cmocka_run_group_tests(tests, read_pages, nullptr);
 }

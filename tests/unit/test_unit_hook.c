@@ -27,18 +27,17 @@ bool __wrap_node_mark(const char *path, bool present);
 char *__wrap_node_load_conf(const char *path);
 void __wrap_clock_sleep_ms(uint64_t ms);
 
-bool __wrap_local_run(const char *const argv[], bool report)
+bool __wrap_local_run(const char *const argv[], bool)
 {
 	const char *job;
 
-	(void)report;
 	if (strcmp(argv[1], "is-system-running") == 0) {
 		local_output = text_make("%s", machine->state);
 		return strcmp(machine->state, "running") == 0;
 	}
 	job = strcmp(argv[3], "corosync.service") == 0 ? machine->corosync_job : machine->qarbd_job;
-	local_output = job != NULL ? text_make("412 %s %s waiting", argv[3], job)
-				   : text_make("%s", "");
+	local_output = job != nullptr ? text_make("412 %s %s waiting", argv[3], job)
+				      : text_make("%s", "");
 	return true;
 }
 
@@ -49,10 +48,9 @@ bool __wrap_node_mark(const char *path, bool present)
 	return true;
 }
 
-char *__wrap_node_load_conf(const char *path)
+char *__wrap_node_load_conf(const char *)
 {
-	(void)path;
-	return machine->conf != NULL ? strdup(machine->conf) : NULL;
+	return machine->conf != nullptr ? strdup(machine->conf) : nullptr;
 }
 
 void __wrap_clock_sleep_ms(uint64_t ms)
@@ -62,43 +60,41 @@ void __wrap_clock_sleep_ms(uint64_t ms)
 
 static int run(const char *word)
 {
-	char *argv[] = { text_make("unit-hook"), text_make("%s", word), NULL };
+	char *argv[] = { text_make("unit-hook"), text_make("%s", word), nullptr };
 
 	marks = "";
 	waited_ms = 0;
 	return unit_hook_main(2, argv);
 }
 
-static void an_unknown_word_is_refused(void **state)
+static void an_unknown_word_is_refused(void **)
 {
-	(void)state;
 	assert_int_equal(run("stop"), COMMAND_USAGE);
 }
 
-static void a_stop_is_marked_with_its_reason(void **state)
+static void a_stop_is_marked_with_its_reason(void **)
 {
 	static const struct machine cases[] = {
-		{ "running", NULL, NULL, .marks = "" },
-		{ "running", NULL, "stop", .marks = "" },
-		{ "degraded", NULL, "restart", .marks = "/restarting" },
+		{ "running", nullptr, nullptr, .marks = "" },
+		{ "running", nullptr, "stop", .marks = "" },
+		{ "degraded", nullptr, "restart", .marks = "/restarting" },
 		{ "running", "start", "restart", .marks = "/restarting" },
 		{ "running", "stop", "stop", .marks = "/with-corosync" },
 		{ "running", "restart", "restart", .marks = "/with-corosync" },
 		{ "stopping", "stop", "stop", .marks = "/halting/with-corosync" },
-		{ "stopping", NULL, "stop", .marks = "/halting" },
+		{ "stopping", nullptr, "stop", .marks = "/halting" },
 	};
 
-	(void)state;
 	for (machine = cases; machine < cases + ARRAY_SIZE(cases); machine++) {
 		assert_int_equal(run("stopping"), COMMAND_DONE);
 		assert_string_equal(marks, machine->marks);
 	}
 }
 
-static void only_a_boot_with_a_watchdog_delays_pacemaker(void **state)
+static void only_a_boot_with_a_watchdog_delays_pacemaker(void **)
 {
 	static const struct machine cases[] = {
-		{ "starting", .conf = NULL },
+		{ "starting", .conf = nullptr },
 		{ "starting", .conf = CONF("watchdog: off") },
 		{ "starting", .conf = CONF("# watchdog: /dev/watchdog") },
 		{ "starting", .conf = CONF("watchdog_timeout_ms: 5000") },
@@ -107,7 +103,6 @@ static void only_a_boot_with_a_watchdog_delays_pacemaker(void **state)
 		{ "degraded", .conf = CONF("watchdog: /dev/watchdog") },
 	};
 
-	(void)state;
 	for (machine = cases; machine < cases + ARRAY_SIZE(cases); machine++) {
 		assert_int_equal(run("started"), COMMAND_DONE);
 		assert_int_equal(waited_ms, machine->wait_ms);
@@ -124,7 +119,7 @@ static void only_a_boot_with_a_watchdog_delays_pacemaker(void **state)
 	ARBITERS("arbiter {\na {\ntype: witness\nhost: far\n}\nb {\ntype: witness\nhost: "         \
 		 "farther\n}\nc {\n" last "\n}\n}")
 
-static void only_a_valid_file_without_a_disk_ends_the_wait_for_iscsi(void **state)
+static void only_a_valid_file_without_a_disk_ends_the_wait_for_iscsi(void **)
 {
 	static const struct machine without[] = {
 		{ .conf = CLUSTER(
@@ -136,10 +131,9 @@ static void only_a_valid_file_without_a_disk_ends_the_wait_for_iscsi(void **stat
 		{ .conf = ARBITERS("disk: /dev/disk/by-id/san1") },
 		{ .conf = THREE("type: disk\nlabel: san1") },
 		{ .conf = ARBITERS("witness: far\ndead_ms: soon") },
-		{ .conf = NULL },
+		{ .conf = nullptr },
 	};
 
-	(void)state;
 	for (machine = without; machine < without + ARRAY_SIZE(without); machine++)
 		assert_int_equal(run("has-no-disk"), COMMAND_DONE);
 	for (machine = others; machine < others + ARRAY_SIZE(others); machine++)
@@ -155,5 +149,5 @@ int main(void)
 		cmocka_unit_test(only_a_valid_file_without_a_disk_ends_the_wait_for_iscsi),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -59,9 +59,8 @@ static enum verdict judge(void)
 	return verdict_evaluate(&status, TARGET, &memory, 0, &facts);
 }
 
-static void a_running_node_is_running(void **state)
+static void a_running_node_is_running(void **)
 {
-	(void)state;
 	look_at(1);
 	assert_int_equal(judge(), VERDICT_RUNNING);
 	assert_true(memory.instance.incarnation == LIFE && memory.instance.host_life == HOST);
@@ -70,9 +69,8 @@ static void a_running_node_is_running(void **state)
 	assert_int_equal(facts.silent_ms, 0);
 }
 
-static void silence_counts_from_the_watchdogs_time_on_by_the_slower_clock(void **state)
+static void silence_counts_from_the_watchdogs_time_on_by_the_slower_clock(void **)
 {
-	(void)state;
 	look_at(1);
 	fall_silent(0, WATCHDOG_MS);
 	assert_int_equal(judge(), VERDICT_SILENT);
@@ -82,9 +80,8 @@ static void silence_counts_from_the_watchdogs_time_on_by_the_slower_clock(void *
 	assert_int_equal(judge(), VERDICT_DEAD);
 }
 
-static void without_an_armed_watchdog_no_silence_is_death(void **state)
+static void without_an_armed_watchdog_no_silence_is_death(void **)
 {
-	(void)state;
 	look_at(1);
 	peer(0)->watchdog_armed = false;
 	fall_silent(0, 3600000);
@@ -96,9 +93,8 @@ static void without_an_armed_watchdog_no_silence_is_death(void **state)
 }
 
 /* The slot has not changed for an hour, because this node did not read. */
-static void silence_that_was_not_read_is_none(void **state)
+static void silence_that_was_not_read_is_none(void **)
 {
-	(void)state;
 	look_at(1);
 	peer(0)->at_work = false;
 	peer(0)->silent_ms = 5000;
@@ -115,9 +111,8 @@ static void silence_that_was_not_read_is_none(void **state)
 }
 
 /* It was silent for long before this node's disk stood still: it may live again since. */
-static void a_proof_that_ended_long_ago_is_none(void **state)
+static void a_proof_that_ended_long_ago_is_none(void **)
 {
-	(void)state;
 	look_at(1);
 	peer(0)->at_work = false;
 	peer(0)->silent_ms = 3600000 + 20000;
@@ -127,9 +122,8 @@ static void a_proof_that_ended_long_ago_is_none(void **state)
 	assert_int_equal(judge(), VERDICT_DEAD);
 }
 
-static void a_disk_that_is_out_or_not_shared_shows_nothing(void **state)
+static void a_disk_that_is_out_or_not_shared_shows_nothing(void **)
 {
-	(void)state;
 	look_at(1);
 	fall_silent(0, 3600000);
 	status.disk[0].phase = DISK_OUT;
@@ -143,9 +137,8 @@ static void a_disk_that_is_out_or_not_shared_shows_nothing(void **state)
 	assert_int_equal(judge(), VERDICT_NO_SLOT);
 }
 
-static void silence_must_be_on_more_than_half_of_the_disks(void **state)
+static void silence_must_be_on_more_than_half_of_the_disks(void **)
 {
-	(void)state;
 	look_at(3);
 	fall_silent(0, 60000);
 	assert_int_equal(judge(), VERDICT_RUNNING);
@@ -161,9 +154,8 @@ static void silence_must_be_on_more_than_half_of_the_disks(void **state)
 	assert_int_equal(judge(), VERDICT_SILENT);
 }
 
-static void one_disk_without_a_watchdog_is_enough_to_doubt(void **state)
+static void one_disk_without_a_watchdog_is_enough_to_doubt(void **)
 {
-	(void)state;
 	look_at(3);
 	for (uint32_t i = 0; i < 3; i++)
 		fall_silent(i, 60000);
@@ -184,9 +176,8 @@ static void show(uint32_t disk, uint64_t incarnation, uint64_t host_life, bool l
 	peer(disk)->silent_ms = 0;
 }
 
-static void a_later_instance_needs_another_daemon_and_another_corosync(void **state)
+static void a_later_instance_needs_another_daemon_and_another_corosync(void **)
 {
-	(void)state;
 	look_at(1);
 	assert_int_equal(judge(), VERDICT_RUNNING);
 	show(0, LIFE + 1, HOST, true);
@@ -205,9 +196,8 @@ static void a_later_instance_needs_another_daemon_and_another_corosync(void **st
 	assert_int_equal(judge(), VERDICT_RUNNING);
 }
 
-static void an_instance_is_later_also_if_its_corosync_shows_late(void **state)
+static void an_instance_is_later_also_if_its_corosync_shows_late(void **)
 {
-	(void)state;
 	look_at(1);
 	(void)judge();
 	show(0, LIFE + 1, 0, true);
@@ -217,9 +207,8 @@ static void an_instance_is_later_also_if_its_corosync_shows_late(void **state)
 	assert_int_equal(judge(), VERDICT_REBOOTED);
 }
 
-static void a_daemon_outlives_its_corosync(void **state)
+static void a_daemon_outlives_its_corosync(void **)
 {
-	(void)state;
 	look_at(1);
 	(void)judge();
 	show(0, LIFE, 0, true);
@@ -234,9 +223,8 @@ static void a_daemon_outlives_its_corosync(void **state)
 
 /* Disk 2 was lost earlier. It shows an older daemon with the present corosync, or an older corosync
  * with the present daemon. Then the other of the two is restarted. */
-static void what_a_lost_disk_shows_of_this_host_is_no_later_instance(void **state)
+static void what_a_lost_disk_shows_of_this_host_is_no_later_instance(void **)
 {
-	(void)state;
 	for (int corosync = 0; corosync < 2; corosync++) {
 		look_at(3);
 		peer(2)->incarnation = corosync ? LIFE - 1 : LIFE;
@@ -253,9 +241,8 @@ static void what_a_lost_disk_shows_of_this_host_is_no_later_instance(void **stat
 }
 
 /* An orderly restart of the daemon; then the node lost disk 2. */
-static void what_an_older_daemon_said_counts_no_more(void **state)
+static void what_an_older_daemon_said_counts_no_more(void **)
 {
-	(void)state;
 	look_at(3);
 	peer(2)->incarnation = LIFE - 1;
 	peer(2)->state = SLOT_LEAVING;
@@ -266,9 +253,8 @@ static void what_an_older_daemon_said_counts_no_more(void **state)
 }
 
 /* A slot that was never written shows nothing about the node's watchdog. */
-static void an_empty_slot_counts_for_nothing(void **state)
+static void an_empty_slot_counts_for_nothing(void **)
 {
-	(void)state;
 	look_at(3);
 	for (uint32_t i = 0; i < 3; i++)
 		fall_silent(i, 60000);
@@ -280,9 +266,8 @@ static void an_empty_slot_counts_for_nothing(void **state)
 }
 
 /* Its next life reaches no disk. */
-static void who_was_at_work_and_out_is_dead_though_its_next_instance_is_a_member(void **state)
+static void who_was_at_work_and_out_is_dead_though_its_next_instance_is_a_member(void **)
 {
-	(void)state;
 	look_at(1);
 	assert_int_equal(judge(), VERDICT_RUNNING);
 	fall_silent(0, 60000);
@@ -300,9 +285,8 @@ static void who_was_at_work_and_out_is_dead_though_its_next_instance_is_a_member
 }
 
 /* Its corosync was not known. A slot that shows a corosync may be of the same life. */
-static void what_is_not_known_is_no_later_instance(void **state)
+static void what_is_not_known_is_no_later_instance(void **)
 {
-	(void)state;
 	look_at(1);
 	show(0, LIFE, 0, true);
 	(void)judge();
@@ -315,9 +299,8 @@ static void what_is_not_known_is_no_later_instance(void **state)
 }
 
 /* A disk that the node has no path to goes on showing a life that ended long ago. */
-static void what_an_older_instance_left_behind_is_no_later_one(void **state)
+static void what_an_older_instance_left_behind_is_no_later_one(void **)
 {
-	(void)state;
 	for (uint32_t stale = 0; stale < 3; stale++) {
 		look_at(3);
 		show(stale, LIFE - 1, HOST - 1, false);
@@ -338,9 +321,8 @@ static void what_an_older_instance_left_behind_is_no_later_one(void **state)
 }
 
 /* All were silent at first: nothing shows which of two lives is the later one. */
-static void an_instance_that_was_not_seen_at_work_has_no_later_one(void **state)
+static void an_instance_that_was_not_seen_at_work_has_no_later_one(void **)
 {
-	(void)state;
 	look_at(3);
 	fall_silent(1, 2000);
 	fall_silent(2, 2000);
@@ -353,9 +335,8 @@ static void an_instance_that_was_not_seen_at_work_has_no_later_one(void **state)
 	assert_int_equal(judge(), VERDICT_REBOOTED);
 }
 
-static void what_an_older_instance_said_of_itself_counts_no_more(void **state)
+static void what_an_older_instance_said_of_itself_counts_no_more(void **)
 {
-	(void)state;
 	look_at(3);
 	show(2, LIFE - 1, HOST - 1, false);
 	peer(2)->silent_ms = 86400000;
@@ -379,9 +360,8 @@ static void what_an_older_instance_said_of_itself_counts_no_more(void **state)
 }
 
 /* A node that came back without a path to any disk shows its last life, silent for long. */
-static void a_member_of_the_own_ring_is_not_dead(void **state)
+static void a_member_of_the_own_ring_is_not_dead(void **)
 {
-	(void)state;
 	look_at(1);
 	fall_silent(0, 3600000);
 	status.view.members.count = 2;
@@ -393,9 +373,8 @@ static void a_member_of_the_own_ring_is_not_dead(void **state)
 	assert_int_equal(judge(), VERDICT_DEAD);
 }
 
-static void who_left_or_never_ran_reads_no_poison(void **state)
+static void who_left_or_never_ran_reads_no_poison(void **)
 {
-	(void)state;
 	look_at(1);
 	fall_silent(0, 3600000);
 	peer(0)->state = SLOT_LEAVING;
@@ -406,9 +385,8 @@ static void who_left_or_never_ran_reads_no_poison(void **state)
 }
 
 /* It may be the next life of the node, whose corosync is not there yet. */
-static void a_daemon_that_came_during_the_hunt_is_poisoned_when_its_corosync_is_known(void **state)
+static void a_daemon_that_came_during_the_hunt_is_poisoned_when_its_corosync_is_known(void **)
 {
-	(void)state;
 	look_at(1);
 	status.now_ms = 1000;
 	(void)judge();
@@ -430,9 +408,8 @@ static void a_daemon_that_came_during_the_hunt_is_poisoned_when_its_corosync_is_
 }
 
 /* The order is for the node as it was then, however far its start had got. */
-static void a_daemon_without_a_corosync_is_poisoned_at_once_when_the_hunt_begins(void **state)
+static void a_daemon_without_a_corosync_is_poisoned_at_once_when_the_hunt_begins(void **)
 {
-	(void)state;
 	look_at(1);
 	peer(0)->host_life = 0;
 	status.now_ms = 1000;
@@ -440,9 +417,8 @@ static void a_daemon_without_a_corosync_is_poisoned_at_once_when_the_hunt_begins
 	assert_true(verdict_poison_target(&memory, 1000) == LIFE);
 }
 
-static void what_is_called_unsafe_counts_only_when_asked_for(void **state)
+static void what_is_called_unsafe_counts_only_when_asked_for(void **)
 {
-	(void)state;
 	look_at(1);
 	peer(0)->watchdog_armed = false;
 	fall_silent(0, 29999);
@@ -455,9 +431,8 @@ static void what_is_called_unsafe_counts_only_when_asked_for(void **state)
 	assert_int_equal(verdict_evaluate(&status, TARGET, &memory, 30000, &facts), VERDICT_DEAD);
 }
 
-static void a_rest_is_no_unsafe_silence(void **state)
+static void a_rest_is_no_unsafe_silence(void **)
 {
-	(void)state;
 	look_at(1);
 	status.policy.rest_ms = 10000;
 	peer(0)->watchdog_armed = false;
@@ -468,9 +443,8 @@ static void a_rest_is_no_unsafe_silence(void **state)
 }
 
 /* The node loses its power before the new daemon was seen at work. */
-static void a_daemon_that_dies_while_it_starts_still_has_a_watchdog(void **state)
+static void a_daemon_that_dies_while_it_starts_still_has_a_watchdog(void **)
 {
-	(void)state;
 	look_at(3);
 	assert_int_equal(judge(), VERDICT_RUNNING);
 	for (uint32_t i = 0; i < 3; i++) {
@@ -480,7 +454,7 @@ static void a_daemon_that_dies_while_it_starts_still_has_a_watchdog(void **state
 	assert_int_equal(judge(), VERDICT_DEAD);
 }
 
-static void a_machine_that_was_shut_down_is_dead_unless_it_has_joined_since(void **state)
+static void a_machine_that_was_shut_down_is_dead_unless_it_has_joined_since(void **)
 {
 	static const struct {
 		enum slot_state state;
@@ -499,7 +473,6 @@ static void a_machine_that_was_shut_down_is_dead_unless_it_has_joined_since(void
 		{ SLOT_STARTING, 3, true, false, false, VERDICT_SILENT },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
 		look_at(3);
 		memory.never_joined = table[i].never_joined;
@@ -514,9 +487,8 @@ static void a_machine_that_was_shut_down_is_dead_unless_it_has_joined_since(void
 	}
 }
 
-static void silence_from_before_a_node_rejoined_proves_nothing(void **state)
+static void silence_from_before_a_node_rejoined_proves_nothing(void **)
 {
-	(void)state;
 	look_at(1);
 	fall_silent(0, 3600000);
 	peer(0)->rejoined = true;
@@ -565,5 +537,5 @@ int main(void)
 		cmocka_unit_test(a_machine_that_was_shut_down_is_dead_unless_it_has_joined_since),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

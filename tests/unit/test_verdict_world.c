@@ -474,9 +474,8 @@ static enum verdict hunt(uint64_t seed)
 	return v;
 }
 
-static void who_is_called_dead_or_reborn_has_ended(void **state)
+static void who_is_called_dead_or_reborn_has_ended(void **)
 {
-	(void)state;
 	for (uint64_t seed = 1; seed <= HUNTS; seed++) {
 		world_open(seed, false);
 		world_until(3000 + chance_below(8000));
@@ -493,9 +492,8 @@ static void who_is_called_dead_or_reborn_has_ended(void **state)
 		      met.dead, met.rebooted, met.running, met.silent, met.left, met.other);
 }
 
-static void who_loses_its_power_is_found_dead(void **state)
+static void who_loses_its_power_is_found_dead(void **)
 {
-	(void)state;
 	for (uint64_t seed = 1; seed <= HUNTS / 10; seed++) {
 		world_open(seed, true);
 		world_until(5000 + chance_below(1000));
@@ -505,11 +503,10 @@ static void who_loses_its_power_is_found_dead(void **state)
 }
 
 /* That it ended shows by its silence, or by its next life where that comes sooner. */
-static void who_reads_poison_is_found_dead_or_reborn(void **state)
+static void who_reads_poison_is_found_dead_or_reborn(void **)
 {
 	uint32_t rebooted = 0;
 
-	(void)state;
 	for (uint64_t seed = 1; seed <= HUNTS / 10; seed++) {
 		enum verdict v;
 
@@ -533,5 +530,5 @@ int main(void)
 		cmocka_unit_test(who_reads_poison_is_found_dead_or_reborn),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

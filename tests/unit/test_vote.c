@@ -75,11 +75,10 @@ static void never_yes(const struct desk *d)
 		assert_int_not_equal(vote_next_poll(&d->p, &d->s, now).answer, ANSWER_YES);
 }
 
-static void nothing_is_polled_without_corosync_a_registration_and_a_ring(void **state)
+static void nothing_is_polled_without_corosync_a_registration_and_a_ring(void **)
 {
 	struct desk d;
 
-	(void)state;
 	for (int answer = ANSWER_SILENT; answer <= ANSWER_YES; answer++) {
 		decided_yes(&d);
 		d.p.answer = (enum answer)answer;
@@ -100,11 +99,10 @@ static void nothing_is_polled_without_corosync_a_registration_and_a_ring(void **
 	}
 }
 
-static void a_yes_is_never_polled_in_another_ring_or_corosync_instance(void **state)
+static void a_yes_is_never_polled_in_another_ring_or_corosync_instance(void **)
 {
 	struct desk d;
 
-	(void)state;
 	decided_yes(&d);
 	d.s.ring.seq++;
 	never_yes(&d);
@@ -116,11 +114,10 @@ static void a_yes_is_never_polled_in_another_ring_or_corosync_instance(void **st
 	never_yes(&d);
 }
 
-static void a_yes_is_never_polled_once_its_lease_has_passed(void **state)
+static void a_yes_is_never_polled_once_its_lease_has_passed(void **)
 {
 	struct desk d;
 
-	(void)state;
 	decided_yes(&d);
 	EXPECT(&d, UNTIL, ANSWER_NO, true, UNTIL + REPEAT);
 	EXPECT(&d, UNTIL - 1, ANSWER_YES, false, UNTIL);
@@ -131,11 +128,10 @@ static void a_yes_is_never_polled_once_its_lease_has_passed(void **state)
 	EXPECT(&d, UNTIL + REPEAT, ANSWER_NO, true, UNTIL + 2 * REPEAT);
 }
 
-static void a_new_ring_is_waited_for_in_silence_until_the_old_hold_passes(void **state)
+static void a_new_ring_is_waited_for_in_silence_until_the_old_hold_passes(void **)
 {
 	struct desk d;
 
-	(void)state;
 	decided_yes(&d);
 	d.s.ring.seq = 16;
 	EXPECT(&d, NOW, ANSWER_SILENT, false, UNTIL);
@@ -150,11 +146,10 @@ static void a_new_ring_is_waited_for_in_silence_until_the_old_hold_passes(void *
 }
 
 /* The voter stood still when the "no" came, and again the ring is another one. */
-static void a_no_that_was_not_polled_is_polled_in_the_next_ring(void **state)
+static void a_no_that_was_not_polled_is_polled_in_the_next_ring(void **)
 {
 	struct desk d;
 
-	(void)state;
 	decided_yes(&d);
 	polled(&d, ANSWER_YES, false, NOW);
 	d.p.generation++;
@@ -173,11 +168,10 @@ static void a_no_that_was_not_polled_is_polled_in_the_next_ring(void **state)
 	never_polls(&d);
 }
 
-static void silence_for_the_present_ring_ends_with_a_no(void **state)
+static void silence_for_the_present_ring_ends_with_a_no(void **)
 {
 	struct desk d;
 
-	(void)state;
 	decided_yes(&d);
 	d.p.answer = ANSWER_SILENT;
 	EXPECT(&d, NOW, ANSWER_SILENT, false, UNTIL);
@@ -185,11 +179,10 @@ static void silence_for_the_present_ring_ends_with_a_no(void **state)
 	never_yes(&d);
 }
 
-static void a_change_of_the_publication_is_polled_at_once(void **state)
+static void a_change_of_the_publication_is_polled_at_once(void **)
 {
 	struct desk d;
 
-	(void)state;
 	decided_yes(&d);
 	polled(&d, ANSWER_YES, false, NOW);
 	EXPECT(&d, NOW + 1, ANSWER_SILENT, false, NOW + REPEAT);
@@ -202,11 +195,10 @@ static void a_change_of_the_publication_is_polled_at_once(void **state)
 	EXPECT(&d, NOW + 1, ANSWER_NO, false, NOW + 1 + REPEAT);
 }
 
-static void one_answer_is_repeated_before_corosync_forgets_it(void **state)
+static void one_answer_is_repeated_before_corosync_forgets_it(void **)
 {
 	struct desk d;
 
-	(void)state;
 	decided_yes(&d);
 	EXPECT(&d, NOW, ANSWER_YES, false, NOW + REPEAT);
 	polled(&d, ANSWER_YES, false, NOW);
@@ -225,11 +217,10 @@ static void one_answer_is_repeated_before_corosync_forgets_it(void **state)
 	EXPECT(&d, NOW + REPEAT, ANSWER_NO, false, NOW + 2 * REPEAT);
 }
 
-static void an_order_never_asks_to_be_evaluated_again_in_the_past(void **state)
+static void an_order_never_asks_to_be_evaluated_again_in_the_past(void **)
 {
 	struct desk d;
 
-	(void)state;
 	for (int answer = ANSWER_SILENT; answer <= ANSWER_YES; answer++) {
 		for (int other = 0; other < 2; other++) {
 			for (int repeat = 0; repeat < 2; repeat++) {
@@ -249,11 +240,10 @@ static void an_order_never_asks_to_be_evaluated_again_in_the_past(void **state)
 	}
 }
 
-static void a_yes_whose_hold_passed_or_that_was_withdrawn_meanwhile_must_be_taken_back(void **state)
+static void a_yes_whose_hold_passed_or_that_was_withdrawn_meanwhile_must_be_taken_back(void **)
 {
 	struct desk d;
 
-	(void)state;
 	decided_yes(&d);
 	assert_false(vote_overran(&d.p, NOW));
 	/* Longer than P, and the lease that is in force now has not passed. */
@@ -266,11 +256,10 @@ static void a_yes_whose_hold_passed_or_that_was_withdrawn_meanwhile_must_be_take
 	assert_true(vote_overran(&d.p, NOW + 1));
 }
 
-static void a_ring_that_was_decided_ahead_is_answered_at_once(void **state)
+static void a_ring_that_was_decided_ahead_is_answered_at_once(void **)
 {
 	struct desk d;
 
-	(void)state;
 	decided_ahead(&d);
 	EXPECT(&d, NOW, ANSWER_YES, false, NOW + REPEAT);
 	EXPECT(&d, UNTIL, ANSWER_NO, true, UNTIL + REPEAT);
@@ -278,14 +267,13 @@ static void a_ring_that_was_decided_ahead_is_answered_at_once(void **state)
 	EXPECT(&d, NOW, ANSWER_YES, false, NOW + REPEAT);
 }
 
-static void no_other_ring_is_answered_by_a_decision_ahead(void **state)
+static void no_other_ring_is_answered_by_a_decision_ahead(void **)
 {
 	static const struct members others[] = {
 		{ 1, { 1 } }, { 2, { 1, 3 } }, { 3, { 1, 2, 3 } }, { 0, { 0 } }
 	};
 	struct desk d;
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(others); i++) {
 		decided_ahead(&d);
 		d.s.members = others[i];
@@ -302,12 +290,11 @@ static void no_other_ring_is_answered_by_a_decision_ahead(void **state)
 	never_yes(&d);
 }
 
-static void only_a_node_that_is_left_alone_polls_ahead(void **state)
+static void only_a_node_that_is_left_alone_polls_ahead(void **)
 {
 	struct ring_id ring;
 	struct desk d;
 
-	(void)state;
 	decided_yes(&d);
 	assert_false(vote_ahead(&d.p, &d.s, NOW, &ring));
 	d.p.next = (struct members){ 1, { 3 } };
@@ -319,11 +306,10 @@ static void only_a_node_that_is_left_alone_polls_ahead(void **state)
 	assert_false(vote_ahead(&d.p, &d.s, NOW, &ring));
 }
 
-static void without_a_publication_for_this_corosync_the_voter_votes_no(void **state)
+static void without_a_publication_for_this_corosync_the_voter_votes_no(void **)
 {
 	struct desk d;
 
-	(void)state;
 	decided_yes(&d);
 	memset(&d.p, 0, sizeof(d.p));
 	d.s.unguided_ms = vote_unguided_ms(NOW, 450, NOW + 100, 90);
@@ -345,11 +331,10 @@ static enum answer turn_on(struct desk *d, enum ring_test test, uint64_t now_ms)
 	return o.answer;
 }
 
-static void the_vote_is_turned_on_after_the_ring_test_and_the_cover(void **state)
+static void the_vote_is_turned_on_after_the_ring_test_and_the_cover(void **)
 {
 	struct desk d;
 
-	(void)state;
 	decided_yes(&d);
 	d.p.turn_on_ms = 3100;
 	assert_int_equal(turn_on(&d, RING_TEST_WAIT, NOW), ANSWER_NO);
@@ -368,11 +353,10 @@ static void the_vote_is_turned_on_after_the_ring_test_and_the_cover(void **state
 	EXPECT(&d, NOW + 5, ANSWER_YES, false, NOW + 5 + REPEAT);
 }
 
-static void a_no_after_an_unconfirmed_yes_must_go_round_the_ring_too(void **state)
+static void a_no_after_an_unconfirmed_yes_must_go_round_the_ring_too(void **)
 {
 	struct desk d;
 
-	(void)state;
 	decided_yes(&d);
 	assert_int_equal(turn_on(&d, RING_TEST_PASSED, NOW), ANSWER_YES);
 	d.p.answer = ANSWER_NO;
@@ -387,11 +371,10 @@ static void a_no_after_an_unconfirmed_yes_must_go_round_the_ring_too(void **stat
 	assert_false(vote_turning_on(&d.s));
 }
 
-static void a_synchronisation_or_an_extended_lease_needs_no_cover(void **state)
+static void a_synchronisation_or_an_extended_lease_needs_no_cover(void **)
 {
 	struct desk d;
 
-	(void)state;
 	decided_yes(&d);
 	d.p.turn_on_ms = 3100;
 	assert_int_equal(turn_on(&d, RING_TEST_SYNC, NOW), ANSWER_YES);
@@ -401,7 +384,7 @@ static void a_synchronisation_or_an_extended_lease_needs_no_cover(void **state)
 	assert_int_equal(turn_on(&d, RING_TEST_PASSED, NOW), ANSWER_YES);
 }
 
-static void a_yes_that_may_have_met_the_end_of_the_timer_is_unconfirmed(void **state)
+static void a_yes_that_may_have_met_the_end_of_the_timer_is_unconfirmed(void **)
 {
 	static const struct {
 		uint64_t start_ms, end_ms;
@@ -413,7 +396,6 @@ static void a_yes_that_may_have_met_the_end_of_the_timer_is_unconfirmed(void **s
 		{ NOW + 3 * REPEAT - 1, NOW + 3 * REPEAT, true, true },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(yes); i++) {
 		struct desk d;
 
@@ -449,5 +431,5 @@ int main(void)
 		cmocka_unit_test(a_yes_that_may_have_met_the_end_of_the_timer_is_unconfirmed),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -3,19 +3,17 @@
 #include "fixture_voter.h"
 #include "qarbd/voter/voter.h"
 
-static void nothing_is_polled_before_something_is_published(void **state)
+static void nothing_is_polled_before_something_is_published(void **)
 {
-	(void)state;
 	wait_connected();
 	pass_ms(300);
 	assert_int_equal(atomic_load(&mock->count), 0);
 }
 
-static void a_silence_is_kept_and_ends_with_no(void **state)
+static void a_silence_is_kept_and_ends_with_no(void **)
 {
 	uint64_t until;
 
-	(void)state;
 	wait_connected();
 	until = clock_now_ms() + 300;
 	publish(1, ANSWER_SILENT, 8, 300);
@@ -24,9 +22,8 @@ static void a_silence_is_kept_and_ends_with_no(void **state)
 	assert_true(mock->poll[0].at_ms + 1 >= until);
 }
 
-static void a_yes_is_polled_at_once_and_repeated(void **state)
+static void a_yes_is_polled_at_once_and_repeated(void **)
 {
-	(void)state;
 	wait_connected();
 	publish(1, ANSWER_YES, 8, 60000);
 	wait_polls(true, 4);
@@ -34,7 +31,7 @@ static void a_yes_is_polled_at_once_and_repeated(void **state)
 	assert_int_equal(mock->poll[0].seq, 8);
 }
 
-static void the_answer_is_repeated_at_once_when_the_quorum_changes(void **state)
+static void the_answer_is_repeated_at_once_when_the_quorum_changes(void **)
 {
 	struct publication p = { .generation = 1,
 				 .answer = ANSWER_NO,
@@ -43,7 +40,6 @@ static void the_answer_is_repeated_at_once_when_the_quorum_changes(void **state)
 				 .poll_ms = P,
 				 .repeat_ms = 60000 };
 
-	(void)state;
 	wait_connected();
 	LATEST_PUT(&shm->publication, &p);
 	shm_wake(shm, PROC_VOTER);
@@ -53,11 +49,10 @@ static void the_answer_is_repeated_at_once_when_the_quorum_changes(void **state)
 	wait_polls(false, 2);
 }
 
-static void a_yes_expires_when_the_decider_is_silent(void **state)
+static void a_yes_expires_when_the_decider_is_silent(void **)
 {
 	uint64_t until;
 
-	(void)state;
 	wait_connected();
 	until = clock_now_ms() + 250;
 	publish(1, ANSWER_YES, 8, 250);
@@ -69,11 +64,10 @@ static void a_yes_expires_when_the_decider_is_silent(void **state)
 	assert_false(mock->poll[atomic_load(&mock->count) - 1].yes);
 }
 
-static void a_new_ring_is_not_polled_for_with_the_old_answer(void **state)
+static void a_new_ring_is_not_polled_for_with_the_old_answer(void **)
 {
 	uint32_t before;
 
-	(void)state;
 	wait_connected();
 	publish(1, ANSWER_YES, 8, 60000);
 	wait_polls(true, 1);
@@ -88,13 +82,12 @@ static void a_new_ring_is_not_polled_for_with_the_old_answer(void **state)
 	assert_int_equal(mock->poll[before].seq, 12);
 }
 
-static void a_sole_survivor_polls_for_the_next_ring_before_it_forms(void **state)
+static void a_sole_survivor_polls_for_the_next_ring_before_it_forms(void **)
 {
 	static const struct members alone = { 1, { 1 } };
 	struct event_poll e;
 	bool ahead = false;
 
-	(void)state;
 	wait_connected();
 	publish_next(1, ANSWER_YES, 8, 60000, &alone);
 	wait_polls(true, 1);
@@ -113,12 +106,11 @@ static void a_sole_survivor_polls_for_the_next_ring_before_it_forms(void **state
 	assert_true(ahead);
 }
 
-static void polling_for_a_ring_that_does_not_form_ends(void **state)
+static void polling_for_a_ring_that_does_not_form_ends(void **)
 {
 	static const struct members alone = { 1, { 1 } };
 	uint32_t before;
 
-	(void)state;
 	wait_connected();
 	ahead_ms = 500;
 	publish_next(1, ANSWER_YES, 8, 60000, &alone);
@@ -130,12 +122,11 @@ static void polling_for_a_ring_that_does_not_form_ends(void **state)
 	assert_int_equal(atomic_load(&mock->other_ring), before);
 }
 
-static void a_ring_that_was_decided_ahead_is_polled_for_at_once(void **state)
+static void a_ring_that_was_decided_ahead_is_polled_for_at_once(void **)
 {
 	static const struct members both = { 2, { 1, 2 } };
 	uint32_t before;
 
-	(void)state;
 	wait_connected();
 	publish_next(1, ANSWER_YES, 8, 60000, &both);
 	wait_polls(true, 1);
@@ -149,9 +140,8 @@ static void a_ring_that_was_decided_ahead_is_polled_for_at_once(void **state)
 	assert_int_equal(mock->poll[before].seq, 12);
 }
 
-static void the_token_is_released_once_after_the_first_poll_of_each_ring(void **state)
+static void the_token_is_released_once_after_the_first_poll_of_each_ring(void **)
 {
-	(void)state;
 	wait_connected();
 	publish(1, ANSWER_YES, 8, 60000);
 	wait_polls(true, 1);
@@ -164,11 +154,10 @@ static void the_token_is_released_once_after_the_first_poll_of_each_ring(void **
 	assert_int_equal(atomic_load(&mock->releases), 2);
 }
 
-static void a_steady_ring_is_seldom_asked_about_its_members(void **state)
+static void a_steady_ring_is_seldom_asked_about_its_members(void **)
 {
 	uint32_t before;
 
-	(void)state;
 	wait_connected();
 	publish(1, ANSWER_YES, 8, 600000);
 	wait_polls(true, 2);
@@ -180,18 +169,16 @@ static void a_steady_ring_is_seldom_asked_about_its_members(void **state)
 }
 
 /* Its decider was stopped before it knew of this corosync, which may count a dead daemon's yes. */
-static void without_any_publication_the_voter_polls_no(void **state)
+static void without_any_publication_the_voter_polls_no(void **)
 {
-	(void)state;
 	wait_connected();
 	wait_polls(false, 1);
 	assert_int_equal(polls(true), 0);
 }
 
 /* A "no" would cost the quorum that the slow yes has kept. */
-static void a_yes_that_took_long_is_kept_while_its_time_lasts(void **state)
+static void a_yes_that_took_long_is_kept_while_its_time_lasts(void **)
 {
-	(void)state;
 	wait_connected();
 	atomic_store(&mock->slow_polls, 2);
 	publish(1, ANSWER_YES, 8, 60000);
@@ -201,11 +188,10 @@ static void a_yes_that_took_long_is_kept_while_its_time_lasts(void **state)
 }
 
 /* If the decider does not learn of a yes, it assumes that the vote has expired. */
-static void a_yes_is_not_polled_when_its_report_finds_no_room(void **state)
+static void a_yes_is_not_polled_when_its_report_finds_no_room(void **)
 {
 	struct event_poll e = { .answer = ANSWER_YES };
 
-	(void)state;
 	wait_connected();
 	while (queue_put(&shm->polls.queue, &e, sizeof(e)))
 		;
@@ -218,13 +204,12 @@ static void a_yes_is_not_polled_when_its_report_finds_no_room(void **state)
 	wait_polls(true, 1);
 }
 
-static void a_yes_that_outlasts_its_publication_is_taken_back(void **state)
+static void a_yes_that_outlasts_its_publication_is_taken_back(void **)
 {
 	struct event_poll e;
 	bool late_yes = false;
 	bool no_after = false;
 
-	(void)state;
 	wait_connected();
 	atomic_store(&mock->slow_polls, 2);
 	publish(1, ANSWER_YES, 8, 2 * P);
@@ -238,12 +223,11 @@ static void a_yes_that_outlasts_its_publication_is_taken_back(void **state)
 	assert_true(no_after);
 }
 
-static void a_yes_under_way_when_the_voter_was_killed_counts_as_polled(void **state)
+static void a_yes_under_way_when_the_voter_was_killed_counts_as_polled(void **)
 {
 	struct event_poll e;
 	bool found = false;
 
-	(void)state;
 	wait_connected();
 	atomic_store(&mock->poll_hangs, true);
 	publish(1, ANSWER_YES, 8, 60000);
@@ -260,9 +244,8 @@ static void a_yes_under_way_when_the_voter_was_killed_counts_as_polled(void **st
 	assert_true(found);
 }
 
-static void a_dead_supervisor_ends_the_yes_and_the_voter(void **state)
+static void a_dead_supervisor_ends_the_yes_and_the_voter(void **)
 {
-	(void)state;
 	wait_connected();
 	publish(1, ANSWER_YES, 8, 60000);
 	wait_polls(true, 1);
@@ -284,9 +267,8 @@ static struct event_poll last_report(void)
 	return last;
 }
 
-static void a_yes_waits_for_the_ring_and_is_reported_until_it_is_confirmed(void **state)
+static void a_yes_waits_for_the_ring_and_is_reported_until_it_is_confirmed(void **)
 {
-	(void)state;
 	wait_connected();
 	atomic_store(&mock->ring_test, RING_TEST_WAIT);
 	publish(1, ANSWER_YES, 8, 60000);
@@ -303,11 +285,10 @@ static void a_yes_waits_for_the_ring_and_is_reported_until_it_is_confirmed(void 
 	assert_false(last_report().turning_on);
 }
 
-static void no_ring_is_polled_for_while_the_old_one_works(void **state)
+static void no_ring_is_polled_for_while_the_old_one_works(void **)
 {
 	static const struct members alone = { 1, { 1 } };
 
-	(void)state;
 	wait_connected();
 	atomic_store(&mock->echoes, true);
 	publish_next(1, ANSWER_YES, 8, 60000, &alone);
@@ -341,5 +322,5 @@ int main(void)
 		STEPPED_TEST(no_ring_is_polled_for_while_the_old_one_works),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

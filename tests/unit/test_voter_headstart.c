@@ -22,22 +22,20 @@ static void lose_node_2(uint32_t evicted_id)
 	pass_ms(100);
 }
 
-static void the_ring_without_an_evicted_node_waits_a_moment(void **state)
+static void the_ring_without_an_evicted_node_waits_a_moment(void **)
 {
-	(void)state;
 	lose_node_2(2);
 	assert_false(has_polled_in(12));
 	pass_ms(100);
 	assert_true(has_polled_in(12));
 }
 
-static void so_does_the_ring_without_a_node_that_the_bridge_evicts(void **state)
+static void so_does_the_ring_without_a_node_that_the_bridge_evicts(void **)
 {
 	const struct hang_reports hangs = {
 		1, { { .node_id = 2, .order.progress = EVICT_REQUESTED } }
 	};
 
-	(void)state;
 	LATEST_PUT(&shm->hangs, &hangs);
 	lose_node_2(3);
 	assert_false(has_polled_in(12));
@@ -45,9 +43,8 @@ static void so_does_the_ring_without_a_node_that_the_bridge_evicts(void **state)
 	assert_true(has_polled_in(12));
 }
 
-static void the_death_of_another_node_is_not_delayed(void **state)
+static void the_death_of_another_node_is_not_delayed(void **)
 {
-	(void)state;
 	lose_node_2(3);
 	assert_true(has_polled_in(12));
 }
@@ -60,5 +57,5 @@ int main(void)
 		STEPPED_TEST(the_death_of_another_node_is_not_delayed),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

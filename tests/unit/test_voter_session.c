@@ -12,7 +12,7 @@ static bool logged(const char *words, uint32_t *lines)
 	while (clock_now_ms() < until) {
 		while (queue_take(&shm->log_lines[PROC_VOTER].queue, &r, sizeof(r)) != 0) {
 			*lines += 1;
-			if (strstr(r.text, words) != NULL)
+			if (strstr(r.text, words) != nullptr)
 				return true;
 		}
 		(void)usleep(1000);
@@ -30,11 +30,10 @@ static void wait_registered(bool wanted)
 }
 
 /* The device is lost and another one has its place: the flag alone does not show whose it is. */
-static void another_device_is_named_and_ours_comes_back_when_it_is_gone(void **state)
+static void another_device_is_named_and_ours_comes_back_when_it_is_gone(void **)
 {
 	uint32_t lines = 0;
 
-	(void)state;
 	wait_connected();
 	atomic_store(&mock->other, true);
 	publish(1, ANSWER_NO, 8, 0);
@@ -42,7 +41,7 @@ static void another_device_is_named_and_ours_comes_back_when_it_is_gone(void **s
 	assert_true(logged("'Qdevice'", &lines));
 	pass_ms(700);
 	assert_false(report().registered);
-	assert_int_equal(queue_take(&shm->log_lines[PROC_VOTER].queue, &(struct log_record){ 0 },
+	assert_int_equal(queue_take(&shm->log_lines[PROC_VOTER].queue, &(struct log_record){},
 				    sizeof(struct log_record)),
 			 0);
 	atomic_store(&mock->other, false);
@@ -51,7 +50,7 @@ static void another_device_is_named_and_ours_comes_back_when_it_is_gone(void **s
 	wait_polls(false, 1);
 }
 
-static void a_refusal_is_explained_by_its_key_once_and_ends(void **state)
+static void a_refusal_is_explained_by_its_key_once_and_ends(void **)
 {
 	static const struct {
 		uint32_t refuse;
@@ -65,7 +64,6 @@ static void a_refusal_is_explained_by_its_key_once_and_ends(void **state)
 	};
 	struct log_record r;
 
-	(void)state;
 	wait_connected();
 	publish(1, ANSWER_YES, 8, 600000);
 	wait_polls(true, 1);
@@ -85,9 +83,8 @@ static void a_refusal_is_explained_by_its_key_once_and_ends(void **state)
 	wait_polls(true, polls(true) + 1);
 }
 
-static void a_broken_connection_proves_nothing(void **state)
+static void a_broken_connection_proves_nothing(void **)
 {
-	(void)state;
 	wait_connected();
 	atomic_store(&mock->up, false);
 	new_ring(8);
@@ -101,11 +98,10 @@ static void a_broken_connection_proves_nothing(void **state)
 	assert_true(report().host_life == INSTANCE);
 }
 
-static void a_votequorum_that_no_longer_listens_is_gone(void **state)
+static void a_votequorum_that_no_longer_listens_is_gone(void **)
 {
 	uint64_t until;
 
-	(void)state;
 	wait_connected();
 	atomic_store(&mock->listening, false);
 	atomic_store(&mock->up, false);
@@ -116,9 +112,8 @@ static void a_votequorum_that_no_longer_listens_is_gone(void **state)
 	assert_true(report().host_life == 0);
 }
 
-static void the_device_is_registered_only_in_a_ring_that_carries_messages(void **state)
+static void the_device_is_registered_only_in_a_ring_that_carries_messages(void **)
 {
-	(void)state;
 	kill_voter();
 	atomic_store(&mock->registered, false);
 	atomic_store(&mock->ring_test, RING_TEST_SYNC);
@@ -134,9 +129,8 @@ static void the_device_is_registered_only_in_a_ring_that_carries_messages(void *
 }
 
 /* The synchronisation may be waiting for its poll. */
-static void a_restarted_voter_takes_its_device_over_during_a_synchronisation(void **state)
+static void a_restarted_voter_takes_its_device_over_during_a_synchronisation(void **)
 {
-	(void)state;
 	wait_connected();
 	kill_voter();
 	atomic_store(&mock->ring_test, RING_TEST_SYNC);
@@ -155,9 +149,8 @@ static void begin_to_leave(void)
 	wait_polls(false, 1);
 }
 
-static void a_stop_in_a_broken_ring_leaves_the_device_registered(void **state)
+static void a_stop_in_a_broken_ring_leaves_the_device_registered(void **)
 {
-	(void)state;
 	begin_to_leave();
 	pass_ms(20);
 	atomic_fetch_add(&mock->skipped_ms, 2000);
@@ -165,9 +158,8 @@ static void a_stop_in_a_broken_ring_leaves_the_device_registered(void **state)
 	assert_true(atomic_load(&mock->registered));
 }
 
-static void a_stop_answers_the_next_ring_and_then_unregisters(void **state)
+static void a_stop_answers_the_next_ring_and_then_unregisters(void **)
 {
-	(void)state;
 	begin_to_leave();
 	new_ring(12);
 	while (mock->poll[atomic_load(&mock->count) - 1].seq != 12)
@@ -178,11 +170,10 @@ static void a_stop_answers_the_next_ring_and_then_unregisters(void **state)
 	assert_false(atomic_load(&mock->registered));
 }
 
-static void a_device_without_a_name_asks_for_a_restart_of_corosync(void **state)
+static void a_device_without_a_name_asks_for_a_restart_of_corosync(void **)
 {
 	uint32_t lines = 0;
 
-	(void)state;
 	wait_connected();
 	atomic_store(&mock->nameless, true);
 	atomic_store(&mock->other, true);
@@ -191,12 +182,11 @@ static void a_device_without_a_name_asks_for_a_restart_of_corosync(void **state)
 	assert_string_equal(report().other_device, "(no name)");
 }
 
-static void with_model_net_the_lock_shows_whose_device_it_is(void **state)
+static void with_model_net_the_lock_shows_whose_device_it_is(void **)
 {
 	static struct config config;
 	uint32_t lines = 0, polls;
 
-	(void)state;
 	wait_connected();
 	kill_voter();
 	assert_int_not_equal(LATEST_GET(&shm->config, &config), 0);
@@ -237,5 +227,5 @@ int main(void)
 		VOTER_TEST(with_model_net_the_lock_shows_whose_device_it_is),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

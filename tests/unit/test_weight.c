@@ -6,15 +6,14 @@
 #include "base/util.h"
 #include "qarbctl/shared/ctl.h"
 
-static void a_number_below_zero_is_no_option(void **state)
+static void a_number_below_zero_is_no_option(void **)
 {
-	(void)state;
-	refused(call(weight_main, "weight", "set", "a", "-1", NULL), 2,
+	refused(call(weight_main, "weight", "set", "a", "-1", nullptr), 2,
 		"-1: a number must not be negative");
-	refused(call(weight_main, "weight", "set", "a", "1s", NULL), 2,
+	refused(call(weight_main, "weight", "set", "a", "1s", nullptr), 2,
 		"weight 1s: must be 0 to 4294967295");
-	refused(call(poison_main, "poison", "-1", NULL), 2, "-1: a number must not be negative");
-	refused(call(evict_main, "evict", "-12", NULL), 2, "-12: a number must not be negative");
+	refused(call(poison_main, "poison", "-1", nullptr), 2, "-1: a number must not be negative");
+	refused(call(evict_main, "evict", "-12", nullptr), 2, "-12: a number must not be negative");
 }
 
 static void serve_weights(void)
@@ -42,13 +41,12 @@ static void serve_weights(void)
 	mock_server_serve();
 }
 
-static void a_list_for_programs_is_json_whatever_a_name_holds(void **state)
+static void a_list_for_programs_is_json_whatever_a_name_holds(void **)
 {
 	pid_t pid;
 
-	(void)state;
 	pid = mock_server_start(serve_weights);
-	assert_int_equal(call(weight_main, "weight", "list", "-o", "json", NULL), 0);
+	assert_int_equal(call(weight_main, "weight", "list", "-o", "json", nullptr), 0);
 	mock_server_end(pid);
 	assert_string_equal(out, "{\n  \"sum\": 12,\n  \"weights\": [\n    {\n"
 				 "      \"instance\": \"a\\\"b\\ufffd\",\n      \"weight\": 5,\n"

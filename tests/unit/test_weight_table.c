@@ -12,18 +12,16 @@
 
 static struct weight_table leases;
 
-static int empty(void **state)
+static int empty(void **)
 {
-	(void)state;
 	memset(&leases, 0, sizeof(leases));
 	return 0;
 }
 
-static void refuses_names_and_leases_that_are_not_allowed(void **state)
+static void refuses_names_and_leases_that_are_not_allowed(void **)
 {
 	char longest[NAME_SIZE + 1];
 
-	(void)state;
 	memset(longest, 'a', sizeof(longest));
 	longest[NAME_SIZE] = 0;
 	assert_int_equal(weight_table_set(&leases, "", 1, 0, 0), RC_BADVALUE);
@@ -38,9 +36,8 @@ static void refuses_names_and_leases_that_are_not_allowed(void **state)
 	assert_string_equal(leases.lease[0].name, longest);
 }
 
-static void weights_of_instances_add_up_and_the_last_word_of_each_counts(void **state)
+static void weights_of_instances_add_up_and_the_last_word_of_each_counts(void **)
 {
-	(void)state;
 	assert_int_equal(weight_table_sum(&leases, 0), 0);
 	assert_int_equal(weight_table_set(&leases, "web", 10, 0, 0), RC_OK);
 	assert_int_equal(weight_table_set(&leases, "db", 5, 1000, 0), RC_OK);
@@ -52,19 +49,17 @@ static void weights_of_instances_add_up_and_the_last_word_of_each_counts(void **
 	assert_int_equal(weight_table_sum(&leases, 0), 5);
 }
 
-static void a_sum_beyond_what_a_slot_holds_is_the_most_it_holds(void **state)
+static void a_sum_beyond_what_a_slot_holds_is_the_most_it_holds(void **)
 {
-	(void)state;
 	assert_int_equal(weight_table_set(&leases, "a", UINT32_MAX, 0, 0), RC_OK);
 	assert_int_equal(weight_table_set(&leases, "b", 2, 0, 0), RC_OK);
 	assert_int_equal(weight_table_sum(&leases, 0), UINT32_MAX);
 }
 
-static void a_lease_holds_until_its_end_and_no_longer(void **state)
+static void a_lease_holds_until_its_end_and_no_longer(void **)
 {
 	struct weight_entry gone;
 
-	(void)state;
 	assert_int_equal(weight_table_deadline_ms(&leases), UINT64_MAX);
 	assert_int_equal(weight_table_set(&leases, "for-ever", 1, 0, 1000), RC_OK);
 	assert_int_equal(weight_table_set(&leases, "web", 10, 500, 1000), RC_OK);
@@ -80,9 +75,8 @@ static void a_lease_holds_until_its_end_and_no_longer(void **state)
 	assert_false(weight_table_expire(&leases, UINT64_MAX - 1, &gone));
 }
 
-static void a_renewal_moves_the_end_both_ways(void **state)
+static void a_renewal_moves_the_end_both_ways(void **)
 {
-	(void)state;
 	assert_int_equal(weight_table_set(&leases, "web", 10, 500, 1000), RC_OK);
 	assert_int_equal(weight_table_set(&leases, "web", 10, 500, 1400), RC_OK);
 	assert_int_equal(weight_table_sum(&leases, 1899), 10);
@@ -91,11 +85,10 @@ static void a_renewal_moves_the_end_both_ways(void **state)
 	assert_int_equal(leases.count, 1);
 }
 
-static void a_full_table_refuses_one_more_until_one_lapses(void **state)
+static void a_full_table_refuses_one_more_until_one_lapses(void **)
 {
 	char name[NAME_SIZE];
 
-	(void)state;
 	for (int i = 0; i < WEIGHTS_MAX; i++) {
 		(void)snprintf(name, sizeof(name), "service-%d", i);
 		assert_int_equal(weight_table_set(&leases, name, 1, i == 7 ? 100 : 0, 0), RC_OK);
@@ -119,5 +112,5 @@ int main(void)
 		cmocka_unit_test_setup(a_full_table_refuses_one_more_until_one_lapses, empty),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

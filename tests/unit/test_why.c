@@ -46,7 +46,7 @@ static struct lab *lab_granted(uint32_t count, enum tie_breaker tie)
 static const struct decision_status *decided(struct lab *l, uint32_t i)
 {
 	ask(l, i, IPC_WHY);
-	assert_int_equal(call(show, "show", NULL), 0);
+	assert_int_equal(call(show, "show", nullptr), 0);
 	return &shown.status.arb.disk[0].decision;
 }
 
@@ -70,11 +70,10 @@ static void assert_all_show(struct lab *l, enum rank_step step, uint64_t set, ui
 	show_all_forms();
 }
 
-static void no_decision_is_shown_before_there_is_one(void **state)
+static void no_decision_is_shown_before_there_is_one(void **)
 {
 	struct lab *l = lab_new(2);
 
-	(void)state;
 	lab_start(l, 0, 101);
 	ask(l, 0, IPC_WHY);
 	show_all_forms();
@@ -82,11 +81,10 @@ static void no_decision_is_shown_before_there_is_one(void **state)
 	free(l);
 }
 
-static void a_tie_is_broken_by_the_tie_breaker(void **state)
+static void a_tie_is_broken_by_the_tie_breaker(void **)
 {
 	struct lab *l = lab_granted(2, TIE_LOWEST);
 
-	(void)state;
 	split(l, 6, 1, 2, 0);
 	assert_all_show(l, RANK_TIE_BREAKER, 1, 2);
 	assert_printed("because: tie_breaker");
@@ -101,22 +99,20 @@ static void a_tie_is_broken_by_the_tie_breaker(void **state)
 	free(l);
 }
 
-static void the_larger_part_wins_by_size(void **state)
+static void the_larger_part_wins_by_size(void **)
 {
 	struct lab *l = lab_granted(3, TIE_LOWEST);
 
-	(void)state;
 	split(l, 6, 1, 6, 0);
 	assert_all_show(l, RANK_SIZE, 6, 2);
 	assert_printed("loses by size: 1 votes against 2");
 	free(l);
 }
 
-static void the_heavier_part_wins_by_workload(void **state)
+static void the_heavier_part_wins_by_workload(void **)
 {
 	struct lab *l = lab_granted(2, TIE_LOWEST);
 
-	(void)state;
 	weigh(l, 1, 10);
 	lab_run(l, 1000);
 	split(l, 6, 1, 2, 0);
@@ -127,11 +123,10 @@ static void the_heavier_part_wins_by_workload(void **state)
 }
 
 /* The step is what parts the winner from the one that comes nearest, whatever the order. */
-static void of_three_parts_the_nearest_rival_shows_the_step(void **state)
+static void of_three_parts_the_nearest_rival_shows_the_step(void **)
 {
 	struct lab *l = lab_granted(4, TIE_HIGHEST);
 
-	(void)state;
 	split(l, 6, 3, 12, 0);
 	assert_all_show(l, RANK_TIE_BREAKER, 12, 2);
 	free(l);
@@ -141,11 +136,10 @@ static void of_three_parts_the_nearest_rival_shows_the_step(void **state)
 	free(l);
 }
 
-static void the_previous_holders_win_by_active(void **state)
+static void the_previous_holders_win_by_active(void **)
 {
 	struct lab *l = lab_granted(4, TIE_HIGHEST);
 
-	(void)state;
 	split(l, 6, 7, 8, 0);
 	assert_all_show(l, RANK_SIZE, 7, 2);
 	split(l, 8, 3, 12, 0);
@@ -154,11 +148,10 @@ static void the_previous_holders_win_by_active(void **state)
 	free(l);
 }
 
-static void a_survivor_was_the_only_partition(void **state)
+static void a_survivor_was_the_only_partition(void **)
 {
 	struct lab *l = lab_granted(2, TIE_LOWEST);
 
-	(void)state;
 	l->node[1].up = false;
 	lab_run(l, 2200);
 	view(l, 6, 1);
@@ -169,13 +162,12 @@ static void a_survivor_was_the_only_partition(void **state)
 }
 
 /* The ring is granted to who can use it; the other one is added when it comes. */
-static void a_late_node_is_added_by_growth(void **state)
+static void a_late_node_is_added_by_growth(void **)
 {
 	static const uint32_t both[] = { 1, 2 };
 	struct lab *l = lab_new(2);
 	const struct decision_status *n;
 
-	(void)state;
 	lab_start(l, 0, 101);
 	lab_view(l, 0, 5, both, 2);
 	lab_run(l, 6000);
@@ -196,11 +188,10 @@ static void a_late_node_is_added_by_growth(void **state)
 	free(l);
 }
 
-static void ffsplit_names_the_partition_with_less_than_half(void **state)
+static void ffsplit_names_the_partition_with_less_than_half(void **)
 {
 	struct lab *l = lab_new(4);
 
-	(void)state;
 	l->policy.algorithm = ALGORITHM_FFSPLIT;
 	ring_of_all(l, 5);
 	split(l, 6, 1, 14, 0);
@@ -209,14 +200,13 @@ static void ffsplit_names_the_partition_with_less_than_half(void **state)
 	free(l);
 }
 
-static void the_last_of_four_names_ffsplit_as_the_reason(void **state)
+static void the_last_of_four_names_ffsplit_as_the_reason(void **)
 {
 	static struct ipc_status s = {
 		.node_count = 4,
 		.arb = { .reason = REASON_SYNC_TIMEOUT, .policy.algorithm = ALGORITHM_FFSPLIT },
 	};
 
-	(void)state;
 	for (uint32_t i = 0; i < 4; i++)
 		s.node[i] = (struct ipc_node){ .node_id = i + 1, .votes = 1 };
 	(void)members_add(&s.arb.view.members, 1);
@@ -225,20 +215,18 @@ static void the_last_of_four_names_ffsplit_as_the_reason(void **state)
 	assert_non_null(strstr(status_vote_reason(&s), "sync_timeout"));
 }
 
-static void a_daemon_that_has_not_decided_says_so(void **state)
+static void a_daemon_that_has_not_decided_says_so(void **)
 {
 	static const struct ipc_status s = { .arb.reason = REASON_NONE };
 
-	(void)state;
 	assert_non_null(strstr(status_vote_reason(&s), "starting"));
 }
 
-static void a_node_in_standby_loses_against_a_smaller_part(void **state)
+static void a_node_in_standby_loses_against_a_smaller_part(void **)
 {
 	struct lab *l = lab_granted(3, TIE_LOWEST);
 	struct event e = { .type = EVENT_BRIDGE };
 
-	(void)state;
 	e.u.bridge = (struct bridge_facts){ .connected = true, .unable = UNABLE_STANDBY };
 	lab_step(l, &l->node[0], &e);
 	e.u.bridge.unable = UNABLE_STOPPED;
@@ -255,12 +243,11 @@ static void a_node_in_standby_loses_against_a_smaller_part(void **state)
 	free(l);
 }
 
-static void automatic_weights_are_named_as_such(void **state)
+static void automatic_weights_are_named_as_such(void **)
 {
 	struct lab *l = lab_new(2);
 	struct event e = { .type = EVENT_BRIDGE };
 
-	(void)state;
 	l->policy.workload_auto = true;
 	ring_of_all(l, 5);
 	e.u.bridge = (struct bridge_facts){ .connected = true, .weight = 4 };
@@ -274,12 +261,11 @@ static void automatic_weights_are_named_as_such(void **state)
 	free(l);
 }
 
-static void a_partition_that_cold_start_keeps_out_is_named(void **state)
+static void a_partition_that_cold_start_keeps_out_is_named(void **)
 {
 	static struct decision_status n = { .count = 1, .winner = 1 };
 	struct lab *l = lab_new(2);
 
-	(void)state;
 	l->policy.cold_start = COLD_START_ALL;
 	lab_start(l, 0, 101);
 	view(l, 5, 1);
@@ -293,19 +279,18 @@ static void a_partition_that_cold_start_keeps_out_is_named(void **state)
 	assert_non_null(strstr(status_not_ranked(&n, &n.view[0]), "cold_start"));
 }
 
-static void a_node_is_not_sent_to_itself(void **state)
+static void a_node_is_not_sent_to_itself(void **)
 {
 	struct lab *l = lab_granted(2, TIE_LOWEST);
 	struct decision_status *n = &shown.status.arb.disk[0].decision;
 
-	(void)state;
 	split(l, 6, 1, 2, 0);
 	(void)decided(l, 0);
 	/* It has decided before its restart. */
 	n->by_node_id = 1;
 	n->own = false;
 	n->winner = n->count;
-	assert_int_equal(call(show, "show", NULL), 0);
+	assert_int_equal(call(show, "show", nullptr), 0);
 	assert_printed("because: not known, since qarbd has restarted: see its log");
 	assert_printed("these values are this node's view at its start");
 	assert_null(strstr(out, "on node 1"));

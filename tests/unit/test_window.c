@@ -30,24 +30,21 @@ static struct session session;
 int __wrap_session_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset);
 int __wrap_session_write(struct session *s, const uint8_t *data, uint32_t size, uint64_t offset);
 
-int __wrap_session_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset)
+int __wrap_session_read(struct session *, uint8_t *out, uint32_t size, uint64_t offset)
 {
-	(void)s;
 	memcpy(out, disk + offset, size);
 	return session_error;
 }
 
-int __wrap_session_write(struct session *s, const uint8_t *data, uint32_t size, uint64_t offset)
+int __wrap_session_write(struct session *, const uint8_t *data, uint32_t size, uint64_t offset)
 {
-	(void)s;
 	if (session_error == 0)
 		memcpy(disk + offset, data, size);
 	return session_error;
 }
 
-static int connect_again(void **state)
+static int connect_again(void **)
 {
-	(void)state;
 	statedir_image_free(session.mirror);
 	session = (struct session){ .name.role = EXPORT_NODE, .cluster = &cluster };
 	memset(&mirror, 0, sizeof(mirror));
@@ -84,9 +81,8 @@ static int read_blocks(uint32_t size, uint64_t offset)
 	return trips;
 }
 
-static void only_nodes_get_the_window(void **state)
+static void only_nodes_get_the_window(void **)
 {
-	(void)state;
 	assert_int_equal(window_export_size(&session), WINDOWWIRE_END);
 	assert_int_equal(window_export_size(&(struct session){ .name.role = EXPORT_NODE }),
 			 HEADWIRE_DISK_SIZE);
@@ -95,9 +91,8 @@ static void only_nodes_get_the_window(void **state)
 }
 
 /* Other releases depend on these numbers. */
-static void the_offsets_are_fixed(void **state)
+static void the_offsets_are_fixed(void **)
 {
-	(void)state;
 	assert_int_equal(windowwire_offset((struct window_range){ 0xab, 3 * 4096, 4 * 4096 }),
 			 0x01ab00030004);
 	assert_int_equal(WINDOWWIRE_END, 0x020000000000);
@@ -198,11 +193,10 @@ static void idle_rounds_are_small_and_changes_need_no_second_round_trip(void **s
 	}
 }
 
-static void a_missed_request_ends_the_connection(void **state)
+static void a_missed_request_ends_the_connection(void **)
 {
 	uint8_t block[SLOTWIRE_SIZE] = { 1 };
 
-	(void)state;
 	memset(disk, 0, sizeof(disk));
 	(void)mirror_write(&mirror, (struct transfer){ block, sizeof(block), 0 });
 	block[1] = 2;
@@ -239,12 +233,11 @@ static void a_malformed_request_ends_the_connection(void **state)
 	assert_true(bytes_all_zero(disk, sizeof(disk)));
 }
 
-static void a_malformed_reply_is_not_used(void **state)
+static void a_malformed_reply_is_not_used(void **)
 {
 	struct transfer blocks = { got, SLOTWIRE_SIZE, 0 };
 	struct transfer t = mirror_read(&mirror, blocks);
 
-	(void)state;
 	bytes_store_u32(t.data, UINT32_MAX);
 	assert_int_equal(mirror_take(&mirror, blocks, t), RC_BADVALUE);
 	memcpy(t.data, (const uint8_t[]){ 4, 0, 0, 0, 0x80, 0x20, 1, 9 }, 8);
@@ -265,5 +258,5 @@ int main(void)
 		connected(a_malformed_reply_is_not_used),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

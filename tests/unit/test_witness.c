@@ -10,25 +10,23 @@
 #include "fixture_witness_disk.h"
 #include "witness/storage/clusters.h"
 
-static void a_name_that_is_none_is_refused(void **state)
+static void a_name_that_is_none_is_refused(void **)
 {
 	static const char *const names[] = {
 		"", "..", "../demo", "demo/", "demo/node/0/1", ".demo"
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
 		assert_refused(names[i], "refused: ");
 	unchanged();
 }
 
-static void a_block_that_is_no_slot_for_its_place_changes_nothing(void **state)
+static void a_block_that_is_no_slot_for_its_place_changes_nothing(void **)
 {
 	uint8_t block[SLOTWIRE_SIZE];
 	struct nbd_handle *h = connected(NODE1);
 	struct nbd_handle *reader = connected("demo");
 
-	(void)state;
 	memset(block, 0, sizeof(block));
 	assert_int_equal(raw_write(h, block, sizeof(block), SLOT0), EINVAL);
 	memset(block, 0x51, sizeof(block));
@@ -52,14 +50,13 @@ static void a_block_that_is_no_slot_for_its_place_changes_nothing(void **state)
 	nbd_close(reader);
 }
 
-static void an_old_block_is_refused_and_the_same_one_is_taken_again(void **state)
+static void an_old_block_is_refused_and_the_same_one_is_taken_again(void **)
 {
 	uint8_t first[SLOTWIRE_SIZE];
 	uint8_t second[SLOTWIRE_SIZE];
 	uint8_t third[SLOTWIRE_SIZE];
 	struct nbd_handle *h = connected(NODE1);
 
-	(void)state;
 	witness_slot(1, 1, 5, 0, first);
 	witness_slot(1, 1, 6, 1, second);
 	witness_slot(1, 1, 7, 0, third);
@@ -79,7 +76,7 @@ static void an_old_block_is_refused_and_the_same_one_is_taken_again(void **state
 	nbd_close(h);
 }
 
-static void a_new_connection_of_a_node_ends_its_older_ones(void **state)
+static void a_new_connection_of_a_node_ends_its_older_ones(void **)
 {
 	uint8_t block[SLOTWIRE_SIZE];
 	struct nbd_handle *old = connected(NODE1);
@@ -87,7 +84,6 @@ static void a_new_connection_of_a_node_ends_its_older_ones(void **state)
 	struct nbd_handle *other = connected(NODE2);
 	struct nbd_handle *next;
 
-	(void)state;
 	witness_slot(1, 1, 5, 0, block);
 	assert_int_equal(raw_write(old, block, sizeof(block), SLOT0), 0);
 	assert_int_equal(raw_read(other, now, sizeof(block), SLOT0), 0);
@@ -107,13 +103,12 @@ static void a_new_connection_of_a_node_ends_its_older_ones(void **state)
 	nbd_close(other);
 }
 
-static void reading_the_header_disturbs_nobody(void **state)
+static void reading_the_header_disturbs_nobody(void **)
 {
 	struct slot s = node_block(1, 10000, 0);
 	struct nbd_handle *node = connected(NODE1);
 	struct nbd_handle *stray = connected(NODE1_AGAIN);
 
-	(void)state;
 	assert_int_equal(beat(node, &s), 0);
 	assert_int_equal(raw_read(stray, now, SLOT0, 0), 0);
 	assert_memory_equal(now, disk, SLOT0);
@@ -132,7 +127,7 @@ static int outcome(struct nbd_handle *h, int64_t request, int wait_ms)
 	return done < 0 ? -nbd_get_errno() : done;
 }
 
-static void a_newcomer_does_not_displace_a_node_that_sends(void **state)
+static void a_newcomer_does_not_displace_a_node_that_sends(void **)
 {
 	struct slot s = node_block(1, 10000, 0);
 	struct nbd_handle *node = connected(NODE1);
@@ -140,7 +135,6 @@ static void a_newcomer_does_not_displace_a_node_that_sends(void **state)
 	int64_t request;
 	int result;
 
-	(void)state;
 	assert_int_equal(beat(node, &s), 0);
 	request = nbd_aio_pread(clone, now, SLOTWIRE_SIZE, SLOT0, NBD_NULL_COMPLETION, 0);
 	while ((result = outcome(clone, request, 10)) == 0)
@@ -156,7 +150,7 @@ static void a_newcomer_does_not_displace_a_node_that_sends(void **state)
 }
 
 /* A node only reads while it checks whether it still owns its slot. */
-static void a_node_that_only_reads_is_alive_too(void **state)
+static void a_node_that_only_reads_is_alive_too(void **)
 {
 	struct slot s = node_block(1, 10000, 0);
 	struct nbd_handle *node = connected(NODE1);
@@ -165,7 +159,6 @@ static void a_node_that_only_reads_is_alive_too(void **state)
 	int64_t request;
 	int result = 0;
 
-	(void)state;
 	assert_int_equal(beat(node, &s), 0);
 	request = nbd_aio_pread(clone, now, SLOTWIRE_SIZE, SLOT0, NBD_NULL_COMPLETION, 0);
 	for (int i = 0; i < 500 && (result = outcome(clone, request, 10)) == 0; i++)
@@ -175,7 +168,7 @@ static void a_node_that_only_reads_is_alive_too(void **state)
 	nbd_close(node);
 }
 
-static void a_restarted_daemon_follows_when_the_connection_is_closed(void **state)
+static void a_restarted_daemon_follows_when_the_connection_is_closed(void **)
 {
 	struct slot s = node_block(1, 10000, 0);
 	struct nbd_handle *first = connected(NODE1);
@@ -183,7 +176,6 @@ static void a_restarted_daemon_follows_when_the_connection_is_closed(void **stat
 	int64_t request;
 	int result;
 
-	(void)state;
 	assert_int_equal(beat(first, &s), 0);
 	request = nbd_aio_pread(second, now, SLOTWIRE_SIZE, SLOT0, NBD_NULL_COMPLETION, 0);
 	assert_int_equal(outcome(second, request, 100), 0);
@@ -198,14 +190,13 @@ static void a_restarted_daemon_follows_when_the_connection_is_closed(void **stat
 	nbd_close(second);
 }
 
-static void a_silent_node_is_displaced_and_may_come_back(void **state)
+static void a_silent_node_is_displaced_and_may_come_back(void **)
 {
 	struct slot s = node_block(1, 10, 0);
 	struct nbd_handle *first = connected(NODE1);
 	struct nbd_handle *unused = connected(NODE1);
 	struct nbd_handle *second = connected(NODE1_AGAIN);
 
-	(void)state;
 	assert_int_equal(beat(first, &s), 0);
 	assert_int_equal(raw_read(second, now, SLOTWIRE_SIZE, SLOT0), 0);
 	/* Late blocks, also as the first request of a connection. */
@@ -221,13 +212,12 @@ static void a_silent_node_is_displaced_and_may_come_back(void **state)
 	nbd_close(second);
 }
 
-static void a_disk_is_made_once_and_replaced_only_by_force(void **state)
+static void a_disk_is_made_once_and_replaced_only_by_force(void **)
 {
 	struct nbd_handle *node = connected(NODE1);
 	struct nbd_handle *half = connected("demo/init/force");
 	uint8_t block[SLOTWIRE_SIZE];
 
-	(void)state;
 	assert_int_equal(raw_read(node, now, SLOTWIRE_SIZE, SLOT0), 0);
 	assert_int_equal(init("demo/init", 2), EPERM);
 	assert_int_equal(init("demo/init/force", 1), EINVAL); /* the same UUID */
@@ -251,12 +241,11 @@ static void a_disk_is_made_once_and_replaced_only_by_force(void **state)
 	unchanged();
 }
 
-static void a_file_that_is_removed_is_no_disk_any_more(void **state)
+static void a_file_that_is_removed_is_no_disk_any_more(void **)
 {
 	struct nbd_handle *h = connected(NODE1);
 	uint8_t block[SLOTWIRE_SIZE];
 
-	(void)state;
 	witness_slot(1, 1, 5, 0, block);
 	assert_int_equal(raw_write(h, block, sizeof(block), SLOT0), 0);
 	assert_int_equal(in_state("rm demo.disk"), 0);
@@ -271,24 +260,22 @@ static void a_file_that_is_removed_is_no_disk_any_more(void **state)
 }
 
 /* The idle connection keeps the cluster in memory, and does not notice the removal. */
-static void a_disk_that_was_removed_can_be_made_again_at_once(void **state)
+static void a_disk_that_was_removed_can_be_made_again_at_once(void **)
 {
 	struct nbd_handle *idle = connected("demo");
 
-	(void)state;
 	assert_int_equal(in_state("rm demo.disk"), 0);
 	assert_int_equal(init("demo/init", 2), 0);
 	nbd_close(idle);
 	unchanged();
 }
 
-static void a_corrupt_block_is_repaired_from_the_other_copy(void **state)
+static void a_corrupt_block_is_repaired_from_the_other_copy(void **)
 {
 	struct nbd_handle *h;
 	char path[BLKDEV_PATH_SIZE + 32];
 	uint8_t block[SLOTWIRE_SIZE];
 
-	(void)state;
 	witness_kill();
 	(void)snprintf(path, sizeof(path), "%s/demo.disk", witness_state);
 	memset(block, 0x33, sizeof(block));
@@ -307,9 +294,8 @@ static void a_corrupt_block_is_repaired_from_the_other_copy(void **state)
 	unchanged();
 }
 
-static void no_more_clusters_than_allowed(void **state)
+static void no_more_clusters_than_allowed(void **)
 {
-	(void)state;
 	witness_kill();
 	assert_int_equal(witness_start_with("--clusters=1", false), 0);
 	assert_refused("other/init", "refused: the witness takes no new cluster, because it has "
@@ -320,13 +306,12 @@ static void no_more_clusters_than_allowed(void **state)
 	assert_int_not_equal(witness_start_with("--planted=0", false), 0);
 }
 
-static void the_last_connections_are_kept_for_clusters_that_are_served(void **state)
+static void the_last_connections_are_kept_for_clusters_that_are_served(void **)
 {
 	enum { FILES = 320, CONNECTIONS = FILES / 4, CROWDED = CONNECTIONS * 3 / 4 };
 	struct nbd_handle *h[CONNECTIONS];
 	struct slot s = node_block(1, 10000, 0);
 
-	(void)state;
 	witness_kill();
 	witness_files = FILES;
 	witness_start();
@@ -343,48 +328,45 @@ static void the_last_connections_are_kept_for_clusters_that_are_served(void **st
 		nbd_close(h[i]);
 }
 
-static void overload_is_a_busy_processor_or_busy_and_slow_storage(void **state)
+static void overload_is_a_busy_processor_or_busy_and_slow_storage(void **)
 {
 	const struct overload_sample a = { 5000000, 1000000, 10, 70000 };
 	const struct {
 		uint64_t cpu_ms, flushes, flush_ms;
 		const char *word;
 	} rows[] = {
-		{ 4000, 0, 0, NULL },	    { 6000, 0, 0, "processor" },
-		{ 0, 900, 9000, NULL }, /* busy, but one flush serves any number of clusters */
-		{ 0, 2, 2000, NULL },	/* slow, but seldom needed */
+		{ 4000, 0, 0, nullptr },    { 6000, 0, 0, "processor" },
+		{ 0, 900, 9000, nullptr }, /* busy, but one flush serves any number of clusters */
+		{ 0, 2, 2000, nullptr },   /* slow, but seldom needed */
 		{ 0, 20, 9000, "storage" },
 	};
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct overload_sample b = { a.now_us + 10000000, a.cpu_us + rows[i].cpu_ms * 1000,
 					     a.flushes + rows[i].flushes,
 					     a.flush_us + rows[i].flush_ms * 1000 };
 		const char *why = overload_between(&a, &b);
 
-		if (rows[i].word == NULL)
+		if (rows[i].word == nullptr)
 			assert_null(why);
 		else
-			assert_true(why != NULL && strstr(why, rows[i].word) != NULL);
+			assert_true(why != nullptr && strstr(why, rows[i].word) != nullptr);
 	}
 }
 
-static void a_state_directory_has_one_service(void **state)
+static void a_state_directory_has_one_service(void **)
 {
 	pid_t first = witness_pid;
 
-	(void)state;
-	assert_int_not_equal(witness_start_with(NULL, false), 0);
+	assert_int_not_equal(witness_start_with(nullptr, false), 0);
 	witness_pid = first;
 }
 
-static void a_full_disk_makes_no_quorum_disk(void **state)
+static void a_full_disk_makes_no_quorum_disk(void **)
 {
 	int status;
 
-	(void)state;
-	status = witness_start_with(NULL, true);
+	status = witness_start_with(nullptr, true);
 	if (status == 77)
 		skip_because("needs a mount of its own");
 	assert_int_equal(status, 0);
@@ -393,7 +375,7 @@ static void a_full_disk_makes_no_quorum_disk(void **state)
 	unchanged();
 }
 
-static void a_silent_connection_does_not_hold_up_the_end(void **state)
+static void a_silent_connection_does_not_hold_up_the_end(void **)
 {
 	struct sockaddr_un a = { .sun_family = AF_UNIX };
 	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
@@ -401,7 +383,6 @@ static void a_silent_connection_does_not_hold_up_the_end(void **state)
 	char first;
 	pid_t ended = 0;
 
-	(void)state;
 	(void)snprintf(a.sun_path, sizeof(a.sun_path), "%.100s", witness_socket);
 	assert_int_equal(connect(fd, (const struct sockaddr *)&a, sizeof(a)), 0);
 	/* The witness speaks first, and waits for an answer. */

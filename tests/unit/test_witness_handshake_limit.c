@@ -4,7 +4,7 @@
 #include "sys/smallfile.h"
 #include "witness/server/handshake_limit.h"
 
-static void silent_connections_do_not_keep_a_node_out(void **state)
+static void silent_connections_do_not_keep_a_node_out(void **)
 {
 	struct sockaddr_in a = {
 		AF_INET, htons((uint16_t)port), { htonl(INADDR_LOOPBACK) }, { 0 }
@@ -12,7 +12,6 @@ static void silent_connections_do_not_keep_a_node_out(void **state)
 	struct nbd_handle *served;
 	int silent[2 * FILES];
 
-	(void)state;
 	start("-f");
 	served = admit(SHARED, "web");
 	for (size_t i = 0; i < ARRAY_SIZE(silent); i++) {
@@ -47,11 +46,10 @@ bool __wrap_smallfile_read_line(const char *path, char *line, size_t size)
 	return true;
 }
 
-static void a_control_group_limits_the_waiting_connections(void **state)
+static void a_control_group_limits_the_waiting_connections(void **)
 {
 	struct rlimit data, addresses;
 
-	(void)state;
 	assert_int_equal(getrlimit(RLIMIT_DATA, &data) | getrlimit(RLIMIT_AS, &addresses), 0);
 	if (data.rlim_cur != RLIM_INFINITY || addresses.rlim_cur != RLIM_INFINITY ||
 	    sysconf(_SC_OPEN_MAX) < MANY_FILES)
@@ -74,7 +72,7 @@ int main(void)
 	char path[BLKDEV_PATH_SIZE];
 
 	witness_built("qarb-witness", path);
-	if (realpath(path, program) == NULL)
+	if (realpath(path, program) == nullptr)
 		return 1;
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -7,13 +7,12 @@
 
 #include "sys/smallfile.h"
 
-static void a_key_opens_only_the_disk_of_its_cluster(void **state)
+static void a_key_opens_only_the_disk_of_its_cluster(void **)
 {
 	static const char *const roles[] = { "web",	 NODE_1,	   "web/repair",
 					     "web/init", "web/init/force", "web/renew" };
 	char secret[80];
 
-	(void)state;
 	run("add web", 0, "tls/cluster-web.psk to /etc/qarb/tls/");
 	(void)snprintf(secret, sizeof(secret), "%.64s", strchr(load(WEB), ':') + 1);
 	assert_null(strstr(load("out"), secret));
@@ -33,9 +32,8 @@ static void a_key_opens_only_the_disk_of_its_cluster(void **state)
 	assert_non_null(strstr(load(WEB), secret));
 }
 
-static void the_key_of_the_nodes_is_taken_back_unless_it_was_revoked(void **state)
+static void the_key_of_the_nodes_is_taken_back_unless_it_was_revoked(void **)
 {
-	(void)state;
 	start("-f");
 	save("garbage", "no key\n");
 	run("add --from=garbage web", 1, "not a file of keys");
@@ -50,9 +48,8 @@ static void the_key_of_the_nodes_is_taken_back_unless_it_was_revoked(void **stat
 }
 
 /* The shared keys of all witnesses have the same name, and a login finds its key by the name. */
-static void a_given_key_locks_out_no_other_cluster(void **state)
+static void a_given_key_locks_out_no_other_cluster(void **)
 {
-	(void)state;
 	start("-f");
 	save("one", "qarb:00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff\n");
 	save("two", "qarb:ffeeddccbbaa99887766554433221100ffeeddccbbaa99887766554433221100\n");
@@ -67,11 +64,10 @@ static void a_given_key_locks_out_no_other_cluster(void **state)
 	opens("one", "web/init");
 }
 
-static void each_failure_has_its_cause_in_the_log(void **state)
+static void each_failure_has_its_cause_in_the_log(void **)
 {
 	char line[128];
 
-	(void)state;
 	start("-f");
 	run("add web", 0, "");
 	save("unknown", "stranger:00112233445566778899aabbccddeeff\n");
@@ -84,7 +80,7 @@ static void each_failure_has_its_cause_in_the_log(void **state)
 	save("wrong", line);
 	is_refused("wrong", "web", "no connection");
 	await_log("wrong key");
-	is_refused(NULL, "web", "no connection");
+	is_refused(nullptr, "web", "no connection");
 	await_log("the client does not use TLS");
 	opens(WEB, "web");
 	is_refused(WEB, "db", "belongs to cluster web");
@@ -119,9 +115,8 @@ static void change_over(const char *previous, const char *later)
 	nbd_close(two);
 }
 
-static void a_cluster_moves_to_its_own_key_and_to_the_next(void **state)
+static void a_cluster_moves_to_its_own_key_and_to_the_next(void **)
 {
-	(void)state;
 	start("-f");
 	create_disk(SHARED);
 	run("rotate web", 1, "make one with add");
@@ -133,11 +128,10 @@ static void a_cluster_moves_to_its_own_key_and_to_the_next(void **state)
 	change_over("previous", "no connection");
 }
 
-static void a_revoked_key_ends_its_connections(void **state)
+static void a_revoked_key_ends_its_connections(void **)
 {
 	struct nbd_handle *node, *gone, *stays;
 
-	(void)state;
 	assert_int_equal(mkdir("tls", 0700), 0);
 	save("a", "a:00112233445566778899aabbccddeeff\n");
 	save("b", "b:ffeeddccbbaa99887766554433221100\n");
@@ -171,11 +165,10 @@ static void a_revoked_key_ends_its_connections(void **state)
 	opens("b", "web/init");
 }
 
-static void status_shows_every_key_and_no_secret(void **state)
+static void status_shows_every_key_and_no_secret(void **)
 {
 	char secret[80];
 
-	(void)state;
 	start("-f");
 	create_disk(SHARED);
 	run("add web", 0, "");
@@ -196,13 +189,12 @@ static void status_shows_every_key_and_no_secret(void **state)
 	assert_null(strstr(text, secret));
 }
 
-static void no_more_pairs_are_taken_than_have_connections(void **state)
+static void no_more_pairs_are_taken_than_have_connections(void **)
 {
 	enum { PAIRS = FILES / 4 * 3 / 4 / 2 };
 	struct nbd_handle *h[2 * PAIRS];
 	char file[32];
 
-	(void)state;
 	start("-f --clusters=4096");
 	await_log("connections for only 6 pairs");
 	create_disk(SHARED);
@@ -226,9 +218,8 @@ static void no_more_pairs_are_taken_than_have_connections(void **state)
 	opens(SHARED, "web/init/force");
 }
 
-static void a_disk_that_the_shared_key_opens_is_named(void **state)
+static void a_disk_that_the_shared_key_opens_is_named(void **)
 {
-	(void)state;
 	run("add web", 0, "");
 	start("-f");
 	create_disk(WEB);
@@ -241,11 +232,10 @@ static void a_disk_that_the_shared_key_opens_is_named(void **state)
 	is_refused(SHARED, "web", "has no valid key");
 }
 
-static void status_shows_who_was_turned_away(void **state)
+static void status_shows_who_was_turned_away(void **)
 {
 	char export[32];
 
-	(void)state;
 	run("add web", 0, "");
 	start("-f");
 	run("status --output-as=prometheus", 0, "\nqarb_witness_refusals_total 0\n");
@@ -266,9 +256,8 @@ static void status_shows_who_was_turned_away(void **state)
 	assert_null(strstr(text, "unknown key"));
 }
 
-static void a_broken_file_locks_nobody_out(void **state)
+static void a_broken_file_locks_nobody_out(void **)
 {
-	(void)state;
 	run("add web", 0, "");
 	start("-f");
 	save("good", load(WEB));
@@ -290,9 +279,8 @@ static void a_broken_file_locks_nobody_out(void **state)
 	await_status(0, ": served");
 }
 
-static void root_works_beside_the_user_of_the_service(void **state)
+static void root_works_beside_the_user_of_the_service(void **)
 {
-	(void)state;
 	if (geteuid() != 0 || chown(".", OTHER_USER, OTHER_USER) != 0 || run_as(true, "-V") != 0)
 		skip_because("needs root, and a build that another user may run");
 	unprivileged = true;
@@ -309,9 +297,8 @@ static void root_works_beside_the_user_of_the_service(void **state)
 	expect("cannot read this (owner 0, mode 600): give it to that user");
 }
 
-static void commands_follow_no_link(void **state)
+static void commands_follow_no_link(void **)
 {
-	(void)state;
 	assert_int_equal(mkdir("elsewhere", 0700) | symlink("elsewhere", "tls"), 0);
 	run("add web", 1, "name its target with --keys");
 	assert_int_equal(rmdir("elsewhere") | unlink("tls") | mkdir("tls", 0700), 0);
@@ -322,9 +309,8 @@ static void commands_follow_no_link(void **state)
 	assert_string_equal(load("precious"), "other:00112233\n");
 }
 
-static void keys_can_come_from_outside(void **state)
+static void keys_can_come_from_outside(void **)
 {
-	(void)state;
 	assert_int_equal(mkdir("outside", 0700), 0);
 	run("-f --keys=outside", 1, "holds no keys");
 	run("-f --keys=missing", 1, "missing: No such file");
@@ -335,9 +321,8 @@ static void keys_can_come_from_outside(void **state)
 	run("add db", 1, "other --keys");
 }
 
-static void keys_of_clusters_need_a_witness_that_uses_them(void **state)
+static void keys_of_clusters_need_a_witness_that_uses_them(void **)
 {
-	(void)state;
 	start("-f --tls=off");
 	run("add web", 1, "--tls=off");
 	witness_kill();
@@ -364,9 +349,10 @@ static void make_certificate(time_t days)
 	assert_int_equal(gnutls_x509_privkey_generate(key, GNUTLS_PK_ECDSA, 256, 0), 0);
 	assert_int_equal(gnutls_x509_crt_set_key(c, key) | gnutls_x509_crt_set_version(c, 3) |
 				 gnutls_x509_crt_set_serial(c, "1", 1) |
-				 gnutls_x509_crt_set_dn(c, "CN=witness", NULL) |
+				 gnutls_x509_crt_set_dn(c, "CN=witness", nullptr) |
 				 gnutls_x509_crt_set_activation_time(c, 86400) |
-				 gnutls_x509_crt_set_expiration_time(c, time(NULL) + days * 86400),
+				 gnutls_x509_crt_set_expiration_time(c,
+								     time(nullptr) + days * 86400),
 			 0);
 	assert_int_equal(gnutls_x509_crt_sign2(c, c, key, GNUTLS_DIG_SHA256, 0), 0);
 	assert_int_equal(gnutls_x509_privkey_export2(key, GNUTLS_X509_FMT_PEM, &pem), 0);
@@ -378,9 +364,8 @@ static void make_certificate(time_t days)
 	gnutls_x509_privkey_deinit(key);
 }
 
-static void status_reports_the_certificate_that_is_served(void **state)
+static void status_reports_the_certificate_that_is_served(void **)
 {
-	(void)state;
 	assert_int_equal(mkdir("tls", 0700), 0);
 	make_certificate(-1);
 	start("-f");
@@ -396,13 +381,12 @@ static void status_reports_the_certificate_that_is_served(void **state)
 	await_log("it may not trust this witness's certificate");
 }
 
-static void a_start_in_the_background_reports_its_result(void **state)
+static void a_start_in_the_background_reports_its_result(void **)
 {
 	struct sockaddr_un a = { AF_UNIX, "status.socket" };
 	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
 	struct ucred service;
 
-	(void)state;
 	/* Adopt the service, so that teardown() can wait for it. */
 	assert_int_equal(prctl(PR_SET_CHILD_SUBREAPER, 1), 0);
 	run("--clusters=1", 0, "generated a key");
@@ -443,7 +427,7 @@ int main(void)
 	char path[BLKDEV_PATH_SIZE];
 
 	witness_built("qarb-witness", path);
-	if (realpath(path, program) == NULL)
+	if (realpath(path, program) == nullptr)
 		return 1;
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

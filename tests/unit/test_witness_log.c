@@ -30,9 +30,8 @@ static void minute_passes(void)
 	log_repeats();
 }
 
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	minute_passes();
 	minute_passes();
 	log_fd = memfd_create("log", MFD_CLOEXEC);
@@ -54,11 +53,10 @@ static const char *logged(void)
 	return text;
 }
 
-static void control_characters_cannot_forge_a_line(void **state)
+static void control_characters_cannot_forge_a_line(void **)
 {
 	int error;
 
-	(void)state;
 	errno = EXDEV;
 	log_error("%s", "a\nb\033[2J\x7f \xc2\x9b \xff Z\xc3\xbcrich");
 	log_rarely(LOG_ERR, "%s", "c\r%n");
@@ -68,9 +66,8 @@ static void control_characters_cannot_forge_a_line(void **state)
 	assert_int_equal(error, EXDEV);
 }
 
-static void repeats_cost_one_line_a_minute(void **state)
+static void repeats_cost_one_line_a_minute(void **)
 {
-	(void)state;
 	for (int i = 0; i < 90; i++) {
 		log_rarely(LOG_ERR, "full");
 		now_ms += 1000;
@@ -84,9 +81,8 @@ static void repeats_cost_one_line_a_minute(void **state)
 				      "qarb-witness: error: full\n");
 }
 
-static void only_the_port_is_ignored(void **state)
+static void only_the_port_is_ignored(void **)
 {
-	(void)state;
 	log_rarely(LOG_ERR, "node 1 at 192.0.2.1:999: no");
 	log_rarely(LOG_ERR, "node 1 at 192.0.2.1:40000: no");
 	log_rarely(LOG_ERR, "node 2 at 192.0.2.1:40000: no");
@@ -103,20 +99,19 @@ static void *flood(void *name)
 {
 	for (int i = 0; i < 500; i++)
 		log_rarely(LOG_ERR, "%s %d", (char *)name, i);
-	return NULL;
+	return nullptr;
 }
 
-static void different_lines_are_limited_and_counted(void **state)
+static void different_lines_are_limited_and_counted(void **)
 {
 	char names[][2] = { "a", "b" };
 	pthread_t thread;
 	const char *text;
 	int lines = 0;
 
-	(void)state;
-	assert_int_equal(pthread_create(&thread, NULL, flood, names[0]), 0);
+	assert_int_equal(pthread_create(&thread, nullptr, flood, names[0]), 0);
 	(void)flood(names[1]);
-	assert_int_equal(pthread_join(thread, NULL), 0);
+	assert_int_equal(pthread_join(thread, nullptr), 0);
 	minute_passes();
 	log_rarely(LOG_ERR, "later");
 	text = logged();
@@ -136,5 +131,5 @@ int main(void)
 		cmocka_unit_test_setup(different_lines_are_limited_and_counted, begin),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -78,9 +78,8 @@ static void assert_moved(void)
 	assert_int_equal(witness("status"), 0);
 }
 
-static void a_witness_moves_and_the_old_place_serves_no_more(void **state)
+static void a_witness_moves_and_the_old_place_serves_no_more(void **)
 {
-	(void)state;
 	assert_int_equal(old_witness(EXPORT), 0);
 	assert_printed("disks of 1 clusters and 2 key files");
 	shell("test $(stat -c %a file) = 600 && test \"$(find old -type f)\" = old/blocked");
@@ -96,9 +95,8 @@ static void a_witness_moves_and_the_old_place_serves_no_more(void **state)
 	assert_moved();
 }
 
-static void an_export_is_undone_in_the_same_place(void **state)
+static void an_export_is_undone_in_the_same_place(void **)
 {
-	(void)state;
 	assert_int_equal(old_witness(EXPORT), 0);
 	assert_int_equal(old_witness(IMPORT), 0);
 	shell("rmdir state && mv old state");
@@ -106,14 +104,13 @@ static void an_export_is_undone_in_the_same_place(void **state)
 }
 
 /* The new place must know that heartbeats were lost. */
-static void a_crashed_witness_moves_with_its_journal(void **state)
+static void a_crashed_witness_moves_with_its_journal(void **)
 {
 	struct nbd_handle *h;
 	struct slot_read read;
 	uint8_t uuid[UUID_SIZE];
 	uint64_t unused;
 
-	(void)state;
 	witness_kill();
 	make_it_the_old_place();
 	assert_int_equal(old_witness(EXPORT) | witness(IMPORT), 0);
@@ -126,9 +123,8 @@ static void a_crashed_witness_moves_with_its_journal(void **state)
 	assert_int_equal(read.slot.sequence, sequence_ceiling(block.sequence));
 }
 
-static void a_running_witness_is_neither_exported_nor_replaced(void **state)
+static void a_running_witness_is_neither_exported_nor_replaced(void **)
 {
-	(void)state;
 	assert_int_equal(witness("--force " EXPORT), 4);
 	assert_printed("stop the service first");
 	assert_int_equal(witness("--force " IMPORT), 4);
@@ -136,9 +132,8 @@ static void a_running_witness_is_neither_exported_nor_replaced(void **state)
 	unchanged();
 }
 
-static void an_export_that_fails_changes_nothing(void **state)
+static void an_export_that_fails_changes_nothing(void **)
 {
-	(void)state;
 	shell("echo precious >file");
 	assert_int_equal(old_witness(EXPORT), 1);
 	shell("grep -q precious file && rm file && ln -s ../../keys old/tls/link");
@@ -153,9 +148,8 @@ static void an_export_that_fails_changes_nothing(void **state)
 	assert_moved();
 }
 
-static void a_copy_does_not_become_usable_by_moving(void **state)
+static void a_copy_does_not_become_usable_by_moving(void **)
 {
-	(void)state;
 	shell("cp old/demo.disk old/copy.disk && cp old/demo.id old/copy.id");
 	assert_int_equal(old_witness(EXPORT), 4);
 	assert_printed("the disk of cluster copy is not used: it is a copy");
@@ -164,7 +158,7 @@ static void a_copy_does_not_become_usable_by_moving(void **state)
 	assert_moved();
 }
 
-static void a_damaged_file_changes_nothing(void **state)
+static void a_damaged_file_changes_nothing(void **)
 {
 	static const char *const damage[] = {
 		": >file2",
@@ -175,7 +169,6 @@ static void a_damaged_file_changes_nothing(void **state)
 		"cp file file2 && printf 2 | dd of=file2 bs=1 seek=7 conv=notrunc",
 	};
 
-	(void)state;
 	assert_int_equal(old_witness(EXPORT), 0);
 	for (size_t i = 0; i < ARRAY_SIZE(damage); i++) {
 		shell(damage[i]);
@@ -193,7 +186,7 @@ static void make_parcel(enum export_file_kind kind, const char *name, uint64_t a
 
 	fixture_path("file", path);
 	(void)unlink(path);
-	bytes_store_u64(then, (uint64_t)time(NULL) - age_s);
+	bytes_store_u64(then, (uint64_t)time(nullptr) - age_s);
 	export_file_create(&p, path);
 	export_file_add(&p, kind, name, then, sizeof(then));
 	export_file_add(&p, PARCEL_END, "", then, sizeof(then));
@@ -202,12 +195,11 @@ static void make_parcel(enum export_file_kind kind, const char *name, uint64_t a
 	free(p.buffer);
 }
 
-static void an_item_must_suit_its_kind(void **state)
+static void an_item_must_suit_its_kind(void **)
 {
 	static const char *const names[] = { "../outside", "..", "demo", "demo.id", "any" };
 	static const int kinds[] = { PARCEL_KEY, PARCEL_KEY, PARCEL_DISK, PARCEL_JOURNAL, 9 };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		make_parcel((enum export_file_kind)kinds[i], names[i], 0);
 		assert_int_equal(witness(IMPORT), 1);
@@ -215,18 +207,16 @@ static void an_item_must_suit_its_kind(void **state)
 	}
 }
 
-static void an_old_file_needs_force(void **state)
+static void an_old_file_needs_force(void **)
 {
-	(void)state;
 	make_parcel(PARCEL_KEY, "keys.psk", 25 * 3600);
 	assert_int_equal(witness(IMPORT), 4);
 	assert_printed("more than a day ago");
 	assert_int_equal(witness("--force " IMPORT), 0);
 }
 
-static void import_keeps_the_disks_and_keys_of_another_witness(void **state)
+static void import_keeps_the_disks_and_keys_of_another_witness(void **)
 {
-	(void)state;
 	assert_int_equal(old_witness(EXPORT), 0);
 	shell("touch state/other.disk");
 	assert_int_equal(witness("--force " IMPORT), 4);
@@ -240,9 +230,8 @@ static void import_keeps_the_disks_and_keys_of_another_witness(void **state)
 	assert_moved();
 }
 
-static void an_import_that_fails_serves_nothing_and_can_be_repeated(void **state)
+static void an_import_that_fails_serves_nothing_and_can_be_repeated(void **)
 {
-	(void)state;
 	assert_int_equal(old_witness(EXPORT), 0);
 	/* The filesystem is full. */
 	assert_int_equal(run("trap '' XFSZ; ulimit -f 100; \"$W\" --state=\"$S\" " IMPORT " 2>&1"),
@@ -253,9 +242,8 @@ static void an_import_that_fails_serves_nothing_and_can_be_repeated(void **state
 	assert_moved();
 }
 
-static void keys_from_outside_stay_where_they_are(void **state)
+static void keys_from_outside_stay_where_they_are(void **)
 {
-	(void)state;
 	assert_int_equal(old_witness("--keys=\"$T/old/tls\" " EXPORT), 0);
 	assert_printed("are not exported");
 	shell("diff -r keys old/tls && cp -r keys state/tls");
@@ -263,9 +251,8 @@ static void keys_from_outside_stay_where_they_are(void **state)
 	assert_moved();
 }
 
-static void root_imports_for_the_user_of_the_service(void **state)
+static void root_imports_for_the_user_of_the_service(void **)
 {
-	(void)state;
 	if (geteuid() != 0 || chown(witness_state, 64123, 64123) != 0)
 		skip_because("needs root");
 	assert_int_equal(old_witness(EXPORT) | witness(IMPORT), 0);
@@ -274,12 +261,11 @@ static void root_imports_for_the_user_of_the_service(void **state)
 }
 
 /* tests/golden/stored/README.md says how these files were made. The export's age needs --force. */
-static void an_export_of_release_0_4_0_is_imported_and_served(void **state)
+static void an_export_of_release_0_4_0_is_imported_and_served(void **)
 {
 	char served[BLKDEV_PATH_SIZE];
 	struct nbd_handle *h;
 
-	(void)state;
 	shell("mkdir files");
 	assert_int_equal(run("tar -xozf tests/golden/stored/0.4.0/witness.tar.gz -C \"$T/files\""),
 			 0);
@@ -293,14 +279,13 @@ static void an_export_of_release_0_4_0_is_imported_and_served(void **state)
 	shell("cmp files/served file");
 }
 
-static void a_renewed_disk_of_release_0_7_0_is_served_and_suits_the_record_of_its_node(void **state)
+static void a_renewed_disk_of_release_0_7_0_is_served_and_suits_the_record_of_its_node(void **)
 {
 	struct renewal_record record;
 	struct disk_header header;
 	struct disk_id recorded, found;
 	struct nbd_handle *h;
 
-	(void)state;
 	assert_int_equal(run("tar -xozf tests/golden/stored/0.7.0/renewed.tar.gz -C \"$T\""), 0);
 	assert_int_equal(witness("--force import \"$T/export\""), 0);
 	witness_start();

@@ -21,7 +21,7 @@ static int read_text(const char *text, struct unit_options *u)
 	return unit_options_read(path, u);
 }
 
-static void the_file_is_read_as_systemd_reads_it(void **state)
+static void the_file_is_read_as_systemd_reads_it(void **)
 {
 	static const char *const rows[][2] = {
 		{ "", "" },
@@ -41,7 +41,6 @@ static void the_file_is_read_as_systemd_reads_it(void **state)
 	};
 	static struct unit_options u;
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		char got[256] = "";
 
@@ -54,12 +53,11 @@ static void the_file_is_read_as_systemd_reads_it(void **state)
 	}
 }
 
-static void too_much_is_an_error(void **state)
+static void too_much_is_an_error(void **)
 {
 	static char text[ENVFILE_SIZE + 1] = "OPTIONS=";
 	static struct unit_options u;
 
-	(void)state;
 	for (size_t i = strlen(text); i < ENVFILE_SIZE; i++)
 		text[i] = i % 2 == 0 ? 'x' : ' ';
 	assert_int_equal(read_text(text, &u), EFBIG);
@@ -73,9 +71,8 @@ static void too_much_is_an_error(void **state)
 	    "mkdir /etc/default /etc/sysconfig; echo OPTIONS=\\\"" options "\\\" >/etc/" file      \
 	    "/qarb-witness; \"$W\" " words "' 2>&1")
 
-static void commands_use_the_options_of_the_unit(void **state)
+static void commands_use_the_options_of_the_unit(void **)
 {
-	(void)state;
 	if (run("unshare --mount mount -t tmpfs none /etc 2>&1") != 0)
 		skip_because("needs a mount of its own");
 	assert_int_equal(commands_prepare(), 0);

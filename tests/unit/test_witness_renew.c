@@ -41,9 +41,8 @@ static void crash(void)
 	witness_start();
 }
 
-static void only_a_newer_renewed_disk_is_taken(void **state)
+static void only_a_newer_renewed_disk_is_taken(void **)
 {
-	(void)state;
 	assert_int_not_equal(offer(2, 0, false), 0);
 	assert_int_not_equal(offer(2, 5, false), 0);
 	assert_int_not_equal(offer(1, 5, true), 0);
@@ -57,12 +56,11 @@ static void only_a_newer_renewed_disk_is_taken(void **state)
 	assert_int_not_equal(offer(3, 5, true), 0);
 }
 
-static void a_renewal_ends_the_sessions_of_the_old_disk(void **state)
+static void a_renewal_ends_the_sessions_of_the_old_disk(void **)
 {
 	struct slot s = node_block(1, 100, 0);
 	struct nbd_handle *h = connected(NODE1);
 
-	(void)state;
 	assert_int_equal(beat(h, &s), 0);
 	assert_int_equal(offer(2, 1, true), 0);
 	assert_int_not_equal(beat(h, &s), 0);
@@ -72,9 +70,8 @@ static void a_renewal_ends_the_sessions_of_the_old_disk(void **state)
 	unchanged();
 }
 
-static void a_lost_disk_and_a_copy_are_renewed(void **state)
+static void a_lost_disk_and_a_copy_are_renewed(void **)
 {
-	(void)state;
 	stop();
 	assert_int_equal(in_state("cp -a demo.disk copy && mv copy demo.disk"), 0);
 	witness_start();
@@ -89,9 +86,8 @@ static void a_lost_disk_and_a_copy_are_renewed(void **state)
 }
 
 /* The nodes have recorded the newer generation, so they do not use what comes back. */
-static void a_disk_in_memory_is_reported_and_ends_with_the_service(void **state)
+static void a_disk_in_memory_is_reported_and_ends_with_the_service(void **)
 {
-	(void)state;
 	assert_int_equal(commands_prepare(), 0);
 	assert_int_equal(in_state(BLOCK_SAVING), 0);
 	assert_int_equal(offer(2, 1, true), 0);
@@ -103,12 +99,11 @@ static void a_disk_in_memory_is_reported_and_ends_with_the_service(void **state)
 	unchanged();
 }
 
-static void a_disk_in_memory_is_saved_with_its_blocks_when_that_is_possible(void **state)
+static void a_disk_in_memory_is_saved_with_its_blocks_when_that_is_possible(void **)
 {
 	uint8_t *block = disk + SLOT0;
 	struct nbd_handle *h;
 
-	(void)state;
 	assert_int_equal(commands_prepare(), 0);
 	assert_int_equal(in_state(BLOCK_SAVING), 0);
 	assert_int_equal(offer(2, 1, true), 0);

@@ -82,11 +82,10 @@ static uint32_t packets_received(void)
 	return tcp.tcpi_segs_in;
 }
 
-static void a_rest_causes_no_flush_and_no_probe(void **state)
+static void a_rest_causes_no_flush_and_no_probe(void **)
 {
 	uint32_t packets;
 
-	(void)state;
 	rest_for(10);
 	assert_int_equal(in_state("cat journal.* >before"), 0);
 	packets = packets_received();
@@ -96,11 +95,10 @@ static void a_rest_causes_no_flush_and_no_probe(void **state)
 	assert_int_equal(in_state("cat journal.* | cmp -s - before"), 0);
 }
 
-static void a_clone_does_not_displace_a_node_that_rests(void **state)
+static void a_clone_does_not_displace_a_node_that_rests(void **)
 {
 	int64_t request;
 
-	(void)state;
 	rest_for(LONGEST_REST_S);
 	request = ask_for_slot(newcomer);
 	assert_int_equal(outcome(newcomer, request, 6000), 0);
@@ -111,11 +109,10 @@ static void a_clone_does_not_displace_a_node_that_rests(void **state)
 }
 
 /* A daemon whose request waits connects again and again. */
-static void a_clone_that_waits_keeps_only_one_connection(void **state)
+static void a_clone_that_waits_keeps_only_one_connection(void **)
 {
 	int64_t request;
 
-	(void)state;
 	rest_for(LONGEST_REST_S);
 	request = ask_for_slot(newcomer);
 	assert_int_equal(outcome(newcomer, request, 500), 0);
@@ -133,26 +130,24 @@ static void a_clone_that_waits_keeps_only_one_connection(void **state)
 	assert_int_equal(outcome(newcomer, request, 10000), -ESHUTDOWN);
 }
 
-static void a_node_that_has_rebooted_does_not_wait(void **state)
+static void a_node_that_has_rebooted_does_not_wait(void **)
 {
 	int on = 1;
 
-	(void)state;
 	rest_for(LONGEST_REST_S);
 	/* In this mode a socket closes without a packet. */
 	if (setsockopt(nbd_aio_get_fd(node), IPPROTO_TCP, TCP_REPAIR, &on, sizeof(on)) != 0)
 		skip_without("the right to repair a TCP socket", errno);
 	nbd_close(node);
-	node = NULL;
+	node = nullptr;
 	assert_int_equal(outcome(newcomer, ask_for_slot(newcomer), 3500), 1);
 }
 
-static void a_connection_that_answers_no_probe_is_given_up(void **state)
+static void a_connection_that_answers_no_probe_is_given_up(void **)
 {
 	struct sock_filter drop = BPF_STMT(BPF_RET | BPF_K, 0);
 	struct sock_fprog all = { 1, &drop };
 
-	(void)state;
 	rest_for(LONGEST_REST_S);
 	clock_sleep_ms(300);
 	if (setsockopt(nbd_aio_get_fd(node), SOL_SOCKET, SO_ATTACH_FILTER, &all, sizeof(all)) != 0)
@@ -161,9 +156,8 @@ static void a_connection_that_answers_no_probe_is_given_up(void **state)
 }
 
 /* Its kernel, or a proxy, still answers the probes. */
-static void a_daemon_that_hangs_is_displaced_after_its_rest(void **state)
+static void a_daemon_that_hangs_is_displaced_after_its_rest(void **)
 {
-	(void)state;
 	rest_for(1);
 	assert_int_equal(outcome(newcomer, ask_for_slot(newcomer), 9000), 1);
 	assert_int_equal(beat(node, &block), ESHUTDOWN);

@@ -15,10 +15,9 @@ static uint32_t filesystem_type;
 static char out[4096];
 
 int __wrap_fstatfs(int fd, struct statfs *fs);
-int __wrap_fstatfs(int fd, struct statfs *fs)
+int __wrap_fstatfs(int, struct statfs *fs)
 {
-	(void)fd;
-	*fs = (struct statfs){ .f_type = (__typeof__(fs->f_type))filesystem_type };
+	*fs = (struct statfs){ .f_type = (typeof(fs->f_type))filesystem_type };
 	return 0;
 }
 
@@ -29,9 +28,8 @@ int __wrap_fstatfs64(int fd, struct statfs *fs)
 	return __wrap_fstatfs(fd, fs);
 }
 
-static int make_state(void **state)
+static int make_state(void **)
 {
-	(void)state;
 	fixture_path("state", witness_state);
 	return mkdir(witness_state, 0700);
 }
@@ -47,13 +45,13 @@ static int run_on(uint32_t type, int (*command)(const struct witness_options *c,
 
 	c.listen.value[c.listen.count++] = "none";
 	filesystem_type = type;
-	assert_true(fflush(NULL) == 0 && pipe(ends) == 0);
+	assert_true(fflush(nullptr) == 0 && pipe(ends) == 0);
 	pid = fork();
 	if (pid == 0) {
 		(void)dup2(ends[1], 1);
 		(void)dup2(ends[1], 2);
 		status = command(&c, open(witness_state, O_RDONLY | O_CLOEXEC));
-		(void)fflush(NULL);
+		(void)fflush(nullptr);
 		_exit(status);
 	}
 	assert_int_equal(waitpid(pid, &status, 0), pid);
@@ -66,13 +64,12 @@ static int run_on(uint32_t type, int (*command)(const struct witness_options *c,
 
 static void assert_printed(const char *text)
 {
-	if (strstr(out, text) == NULL)
+	if (strstr(out, text) == nullptr)
 		fail_msg("no '%s' in:\n%s", text, out);
 }
 
-static void a_network_filesystem_is_refused(void **state)
+static void a_network_filesystem_is_refused(void **)
 {
-	(void)state;
 	assert_int_equal(run_on(0x6969, serve_run), COMMAND_UNSAFE);
 	assert_printed("/state: the state directory is on NFS, ");
 	assert_printed(": it must be on a local filesystem\n");
@@ -82,12 +79,11 @@ static void a_network_filesystem_is_refused(void **state)
 	assert_printed("error: the state directory is on NFS, ");
 }
 
-static void a_doubtful_filesystem_gets_a_warning(void **state)
+static void a_doubtful_filesystem_gets_a_warning(void **)
 {
 	static const uint32_t types[] = { 0x65735546, 0x01021994, 0x794c7630 };
 	static const char *const names[] = { "on FUSE, ", "on tmpfs, ", "on overlay, " };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(types); i++) {
 		(void)run_on(types[i], serve_run);
 		assert_printed(names[i]);
@@ -114,7 +110,7 @@ static void be_parent(uint32_t port, int signal_number, int to_test)
 		(void)prctl(PR_SET_PDEATHSIG, signal_number);
 		(void)dup2(open("/dev/null", O_WRONLY | O_CLOEXEC), 2);
 		(void)execl(program, program, "-f", "--listen=127.0.0.1", "--tls=off", words[0],
-			    words[1], NULL);
+			    words[1], nullptr);
 		_exit(127);
 	}
 	(void)!write(to_test, &pid, sizeof(pid));
@@ -149,9 +145,8 @@ static void orphan_a_witness(int signal_number)
 	(void)close(ends[1]);
 }
 
-static void a_witness_in_the_foreground_outlives_its_parent(void **state)
+static void a_witness_in_the_foreground_outlives_its_parent(void **)
 {
-	(void)state;
 	orphan_a_witness(0);
 	(void)usleep(500000);
 	assert_int_equal(run_on(0xef53, commands_status), COMMAND_DONE);
@@ -159,11 +154,10 @@ static void a_witness_in_the_foreground_outlives_its_parent(void **state)
 }
 
 /* As with setpriv --pdeathsig, and in the other tests. */
-static void a_witness_ends_with_its_parent_if_the_parent_wants_that(void **state)
+static void a_witness_ends_with_its_parent_if_the_parent_wants_that(void **)
 {
 	int status;
 
-	(void)state;
 	orphan_a_witness(SIGKILL);
 	for (int i = 0; waitpid(witness_pid, &status, WNOHANG) == 0; i++) {
 		assert_true(i < WITNESS_START_TRIES);

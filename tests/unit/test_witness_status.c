@@ -18,9 +18,8 @@ enum { SLOT0 = HEADWIRE_SLOT_OFFSET, NOBODY = 65534 };
 
 static int dir = -1;
 
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	assert_true(fixture_folder_make());
 	fixture_path("state", witness_state);
 	assert_int_equal(mkdir(witness_state, 0700), 0);
@@ -28,9 +27,8 @@ static int begin(void **state)
 	return commands_prepare();
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	witness_kill();
 	(void)close(dir);
 	return run("rm -r \"$T\"");
@@ -74,18 +72,17 @@ static void start_mock(const char *answer)
 		int fd;
 
 		(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-		fd = accept(listener, NULL, NULL);
+		fd = accept(listener, nullptr, nullptr);
 		(void)send(fd, answer, strlen(answer), MSG_NOSIGNAL);
 		(void)close(fd);
 	}
 	(void)close(listener);
 }
 
-static void connections_end_with_the_service(void **state)
+static void connections_end_with_the_service(void **)
 {
 	struct nbd_handle *h;
 
-	(void)state;
 	start_with_a_disk();
 	h = connect_node("demo/node/2/0000000000000001");
 	assert_int_equal(witness("status"), 0);
@@ -105,9 +102,8 @@ static void connections_end_with_the_service(void **state)
 	assert_int_equal(witness("remove demo"), 0);
 }
 
-static void the_path_of_the_directory_may_be_long(void **state)
+static void the_path_of_the_directory_may_be_long(void **)
 {
-	(void)state;
 	witness_start();
 	assert_int_equal(run("long=$T/$(printf %0200d 0) && mv \"$S\" \"$long\" && "
 			     "\"$W\" status --state=\"$long\""),
@@ -115,14 +111,13 @@ static void the_path_of_the_directory_may_be_long(void **state)
 	assert_printed("\ncapacity: ");
 }
 
-static void a_stopped_process_does_not_answer(void **state)
+static void a_stopped_process_does_not_answer(void **)
 {
 	struct control_socket s;
 
-	(void)state;
 	witness_start();
 	assert_int_equal(kill(witness_pid, SIGSTOP), 0);
-	assert_int_equal(waitpid(witness_pid, NULL, WUNTRACED), witness_pid);
+	assert_int_equal(waitpid(witness_pid, nullptr, WUNTRACED), witness_pid);
 	/* Often enough to fill the socket's backlog, so that connect() blocks too. */
 	for (int i = 0; i < 20; i++) {
 		assert_int_equal(control_socket_ask(dir, 1, &s), 0);
@@ -132,9 +127,8 @@ static void a_stopped_process_does_not_answer(void **state)
 	assert_int_equal(witness("status"), 0);
 }
 
-static void half_an_answer_is_none(void **state)
+static void half_an_answer_is_none(void **)
 {
-	(void)state;
 	start_mock("flushes=1\n");
 	assert_int_equal(run("touch \"$S/demo.disk\""), 0);
 	assert_int_equal(witness("status"), 1);
@@ -147,9 +141,8 @@ static void half_an_answer_is_none(void **state)
 	assert_int_equal(witness("remove --force demo"), 0);
 }
 
-static void a_service_without_a_socket_is_recognised(void **state)
+static void a_service_without_a_socket_is_recognised(void **)
 {
-	(void)state;
 	assert_int_equal(flock(dir, LOCK_EX), 0);
 	assert_int_equal(run("touch \"$S/demo.disk\""), 0);
 	assert_int_equal(witness("status"), 0);
@@ -161,28 +154,26 @@ static void a_service_without_a_socket_is_recognised(void **state)
 }
 
 /* The shared lock stands for a `status` that is interrupted while it looks at the lock. */
-static void status_is_not_mistaken_for_a_service(void **state)
+static void status_is_not_mistaken_for_a_service(void **)
 {
 	pid_t holder;
 
-	(void)state;
 	assert_int_equal(flock(dir, LOCK_SH), 0);
 	assert_int_equal(witness("status"), 1);
 	holder = fork();
 	if (holder == 0)
 		_exit(usleep(300000) | flock(dir, LOCK_UN));
 	witness_start();
-	assert_int_equal(waitpid(holder, NULL, 0), holder);
+	assert_int_equal(waitpid(holder, nullptr, 0), holder);
 	assert_int_equal(witness("status"), 0);
 }
 
-static void a_user_without_access_gets_no_verdict(void **state)
+static void a_user_without_access_gets_no_verdict(void **)
 {
 	struct witness_options c = { .state = witness_state };
 	int status;
 	pid_t pid;
 
-	(void)state;
 	witness_start();
 	assert_int_equal(fchmod(dir, 0444), 0);
 	pid = fork();
@@ -230,9 +221,8 @@ static int status_with(struct journal_stats stats)
 	return exit_code;
 }
 
-static void storage_that_fails_or_hangs_is_an_error(void **state)
+static void storage_that_fails_or_hangs_is_an_error(void **)
 {
-	(void)state;
 	assert_int_equal(status_with((struct journal_stats){ .errors = 2, .last_error = EIO }), 1);
 	assert_printed("error: the last write to the storage failed: Input/output error; no ");
 	assert_int_equal(status_with((struct journal_stats){ .flush_us_running = 7000000 }), 1);
@@ -254,15 +244,14 @@ int __wrap_statedir_walk(int fd, statedir_see *see, void *context)
 	uint8_t block[SLOTWIRE_SIZE];
 
 	witness_slot(1, 1, 1, 1, block);
-	if (late_writer != NULL &&
+	if (late_writer != nullptr &&
 	    raw_write(late_writer, block, sizeof(block), SLOT0 + SLOTWIRE_SIZE) != 0)
 		return EIO;
 	return __real_statedir_walk(fd, see, context);
 }
 
-static void a_disk_that_is_not_used_is_an_error(void **state)
+static void a_disk_that_is_not_used_is_an_error(void **)
 {
-	(void)state;
 	start_with_a_disk();
 	assert_int_equal(witness("status"), 0);
 	assert_int_equal(run("cd \"$S\" && cp -a demo.disk copy && mv copy demo.disk"), 0);
@@ -271,9 +260,8 @@ static void a_disk_that_is_not_used_is_an_error(void **state)
 	assert_printed("; see qarbctl health on a node");
 }
 
-static void two_corrupt_headers_are_an_error(void **state)
+static void two_corrupt_headers_are_an_error(void **)
 {
-	(void)state;
 	start_with_a_disk();
 	assert_int_equal(run("dd if=/dev/zero of=\"$S/demo.disk\" bs=8k count=1 conv=notrunc 2>&1"),
 			 0);
@@ -314,11 +302,10 @@ int __wrap_journal_open(int fd)
 	return __real_journal_open(fd);
 }
 
-static void status_reads_the_journal_only_to_check_a_disk(void **state)
+static void status_reads_the_journal_only_to_check_a_disk(void **)
 {
 	struct nbd_handle *h;
 
-	(void)state;
 	start_with_a_disk();
 	journal_reads = 0;
 	assert_int_equal(call(commands_status), 0);
@@ -330,17 +317,16 @@ static void status_reads_the_journal_only_to_check_a_disk(void **state)
 }
 
 /* A node writes its first block after `list` has read the journal. */
-static void list_does_not_take_a_new_block_for_a_lost_one(void **state)
+static void list_does_not_take_a_new_block_for_a_lost_one(void **)
 {
 	int exit_code;
 
-	(void)state;
 	start_with_a_disk();
 	late_writer = connect_node("demo/node/1/0000000000000001");
 	exit_code = call(commands_list);
 	witness_kill();
 	nbd_close(late_writer);
-	late_writer = NULL;
+	late_writer = nullptr;
 	assert_int_equal(exit_code, 0);
 	assert_printed("\ndemo                 w1 ");
 	assert_int_equal(run("rm \"$S\"/journal.*"), 0);
@@ -360,11 +346,10 @@ static const char troubled[] = "clusters_max=2\nfrom_a_later_release=1\nflush_la
 			       "refusal=2 100 [::1]:5: refused: \"no\"\n"
 			       "end\n";
 
-static void trouble_shows_in_every_form(void **state)
+static void trouble_shows_in_every_form(void **)
 {
 	struct control_socket s;
 
-	(void)state;
 	start_mock(troubled);
 	assert_int_equal(run("touch \"$S/web.disk\" \"$S/db.disk\""), 0);
 	assert_int_equal(witness("status"), 1);
@@ -387,9 +372,8 @@ static void trouble_shows_in_every_form(void **state)
 	assert_int_equal(control_socket_count_nodes(&s, "web", "web@1"), 1);
 }
 
-static void a_witness_that_never_ran_has_json_and_metrics(void **state)
+static void a_witness_that_never_ran_has_json_and_metrics(void **)
 {
-	(void)state;
 	assert_int_equal(rmdir(witness_state), 0);
 	assert_int_equal(witness("status --output-as=prometheus"), 1);
 	assert_printed("\nqarb_witness_up 0\n");
@@ -399,9 +383,8 @@ static void a_witness_that_never_ran_has_json_and_metrics(void **state)
 }
 
 /* A rule over a name that nothing prints never raises an alarm. */
-static void alerts_name_what_is_printed(void **state)
+static void alerts_name_what_is_printed(void **)
 {
-	(void)state;
 	witness_start();
 	assert_int_equal(witness("status --output-as=prometheus >\"$T/metrics\""), 0);
 	assert_int_equal(run("grep -o 'qarb_[a-z_]*' monitoring/qarb-witness.rules.yml | "
@@ -432,5 +415,5 @@ int main(void)
 		TEST(alerts_name_what_is_printed),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -73,13 +73,12 @@ static uint64_t progress(void)
 	return sequence[0];
 }
 
-static void heartbeats_and_repeats_write_nothing(void **state)
+static void heartbeats_and_repeats_write_nothing(void **)
 {
 	struct slot s = node_block(1, SLOW_MS, 0);
 	struct nbd_handle *h = connected(NODE2);
 	uint8_t block[SLOTWIRE_SIZE];
 
-	(void)state;
 	witness_slot(1, 2, 4, 0, block);
 	assert_int_equal(raw_write(h, block, sizeof(block), SLOT1), 0);
 	beat_often(&s);
@@ -95,11 +94,10 @@ static void heartbeats_and_repeats_write_nothing(void **state)
 	nbd_close(h);
 }
 
-static void each_block_of_an_older_release_outlives_a_crash(void **state)
+static void each_block_of_an_older_release_outlives_a_crash(void **)
 {
 	struct slot s = node_block(1, SLOW_MS, 0);
 
-	(void)state;
 	s.reads = 0;
 	beat_often(&s);
 	crash();
@@ -107,12 +105,11 @@ static void each_block_of_an_older_release_outlives_a_crash(void **state)
 	unchanged();
 }
 
-static void lost_heartbeats_are_made_up_for(void **state)
+static void lost_heartbeats_are_made_up_for(void **)
 {
 	struct slot s = node_block(1, SLOW_MS, 0);
 	struct slot shown;
 
-	(void)state;
 	beat_often(&s);
 	s.weight = 7;
 	s.sequence += SEQUENCE_RANGE;
@@ -134,23 +131,21 @@ static void lost_heartbeats_are_made_up_for(void **state)
 	assert_int_equal(shown_to(NODE2).sequence, shown.sequence);
 }
 
-static void an_owner_that_is_back_first_goes_on(void **state)
+static void an_owner_that_is_back_first_goes_on(void **)
 {
 	struct slot s = node_block(1, SLOW_MS, 1);
 
-	(void)state;
 	beat_often(&s);
 	crash();
 	beat_often(&s);
 	assert_int_equal(shown_to(NODE2).sequence, s.sequence);
 }
 
-static void with_several_arbiters_a_lost_slot_is_shown_after_its_takeover_time(void **state)
+static void with_several_arbiters_a_lost_slot_is_shown_after_its_takeover_time(void **)
 {
 	struct slot s = node_block(1, SLOW_MS, 1);
 	uint64_t start_ms;
 
-	(void)state;
 	s.timings.hold_ms = 1;
 	s.timings.interval_ms = 0;
 	s.watchdog_ms = 400;
@@ -167,11 +162,10 @@ static void with_several_arbiters_a_lost_slot_is_shown_after_its_takeover_time(v
 	assert_true(clock_now_ms() >= start_ms + s.watchdog_ms);
 }
 
-static void a_clean_stop_leaves_a_file_that_any_release_reads(void **state)
+static void a_clean_stop_leaves_a_file_that_any_release_reads(void **)
 {
 	struct slot s = node_block(1, SLOW_MS, 1);
 
-	(void)state;
 	beat_often(&s);
 	assert_true(progress() == PROGRESS_IN_JOURNAL);
 	stop();
@@ -182,11 +176,10 @@ static void a_clean_stop_leaves_a_file_that_any_release_reads(void **state)
 	unchanged();
 }
 
-static void the_last_heartbeat_of_a_silent_node_is_saved(void **state)
+static void the_last_heartbeat_of_a_silent_node_is_saved(void **)
 {
 	struct slot s = node_block(1, 10, 0);
 
-	(void)state;
 	beat_often(&s);
 	for (int i = 0; i < 3000 && progress() != s.sequence; i++)
 		(void)usleep(10000);
@@ -203,11 +196,10 @@ static void the_last_heartbeat_of_a_silent_node_is_saved(void **state)
 }
 
 /* The journal is put back from an older copy. */
-static void a_newer_file_counts_before_the_journal(void **state)
+static void a_newer_file_counts_before_the_journal(void **)
 {
 	struct slot s = node_block(1, SLOW_MS, 0);
 
-	(void)state;
 	beat_often(&s);
 	stop();
 	assert_int_equal(in_state("mkdir copy && cp journal.* copy"), 0);
@@ -219,9 +211,8 @@ static void a_newer_file_counts_before_the_journal(void **state)
 	unchanged();
 }
 
-static void a_copy_of_the_file_is_not_the_disk(void **state)
+static void a_copy_of_the_file_is_not_the_disk(void **)
 {
-	(void)state;
 	witness_kill();
 	assert_int_equal(in_state("cp -a demo.disk copy && mv copy demo.disk"), 0);
 	witness_start();
@@ -229,11 +220,10 @@ static void a_copy_of_the_file_is_not_the_disk(void **state)
 }
 
 /* cp writes into the file that is there, so its inode and birth time stay. */
-static void older_content_of_the_same_file_is_healed_or_refused(void **state)
+static void older_content_of_the_same_file_is_healed_or_refused(void **)
 {
 	struct slot s = node_block(1, SLOW_MS, 0);
 
-	(void)state;
 	assert_int_equal(in_state("cp demo.disk copy"), 0);
 	beat_often(&s);
 	stop();
@@ -246,11 +236,10 @@ static void older_content_of_the_same_file_is_healed_or_refused(void **state)
 	assert_no_disk();
 }
 
-static void a_disk_whose_journal_is_missing_is_not_used(void **state)
+static void a_disk_whose_journal_is_missing_is_not_used(void **)
 {
 	struct slot s = node_block(1, SLOW_MS, 0);
 
-	(void)state;
 	beat_often(&s);
 	witness_kill();
 	assert_int_equal(in_state("rm journal.*"), 0);
@@ -278,26 +267,23 @@ static void assert_damage_is_noticed(const char *command)
 	assert_no_disk();
 }
 
-static void a_damaged_batch_does_not_roll_a_slot_back(void **state)
+static void a_damaged_batch_does_not_roll_a_slot_back(void **)
 {
-	(void)state;
 	assert_damage_is_noticed(
 		"printf x | dd of=journal.1 bs=1 seek=4096 conv=notrunc status=none");
 }
 
 /* It may have been the newer one. */
-static void both_files_of_the_journal_are_needed(void **state)
+static void both_files_of_the_journal_are_needed(void **)
 {
-	(void)state;
 	assert_damage_is_noticed("rm journal.0");
 }
 
 /* The restart begins the second generation, in journal.0. */
-static void a_damaged_first_batch_does_not_bring_back_the_older_file(void **state)
+static void a_damaged_first_batch_does_not_bring_back_the_older_file(void **)
 {
 	struct slot s = node_block(1, SLOW_MS, 0);
 
-	(void)state;
 	s.reads = 0;
 	beat_often(&s);
 	crash();
@@ -308,11 +294,10 @@ static void a_damaged_first_batch_does_not_bring_back_the_older_file(void **stat
 	unchanged();
 }
 
-static void a_new_disk_gets_nothing_from_the_journal_of_the_old_one(void **state)
+static void a_new_disk_gets_nothing_from_the_journal_of_the_old_one(void **)
 {
 	struct slot s = node_block(1, SLOW_MS, 0);
 
-	(void)state;
 	beat_often(&s);
 	assert_int_equal(init("demo/init/force", 2), 0);
 	crash();
@@ -334,9 +319,8 @@ static void restore_golden(const char *release)
 	witness_start();
 }
 
-static void the_state_directory_of_release_0_2_0_is_served(void **state)
+static void the_state_directory_of_release_0_2_0_is_served(void **)
 {
-	(void)state;
 	restore_golden("0.2.0");
 	witness_slot(1, 1, 6, 0, disk + SLOT0);
 	witness_slot(1, 1, 5, 1, disk + SLOT0 + COPY1);
@@ -346,9 +330,8 @@ static void the_state_directory_of_release_0_2_0_is_served(void **state)
 }
 
 /* Node 1 was resting when the witness crashed. */
-static void a_journal_of_format_1_is_read(void **state)
+static void a_journal_of_format_1_is_read(void **)
 {
-	(void)state;
 	restore_golden("journal-1");
 	assert_int_equal(shown_to(NODE2).sequence, sequence_ceiling(2 * SEQUENCE_RANGE));
 	assert_int_equal(shown_to(NODE2).weight, 7);

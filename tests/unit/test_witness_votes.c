@@ -84,9 +84,8 @@ static int disconnect(void **state)
 	return end(state);
 }
 
-static void a_split_shows_in_status_metrics_and_log(void **state)
+static void a_split_shows_in_status_metrics_and_log(void **)
 {
-	(void)state;
 	assert_int_equal(witness("status demo"), 0);
 	assert_printed("cluster demo: nodes 1,2 have the vote (ring 1.2a)\nNODE ");
 	assert_printed(" 1.2a           1,2\n2          yes      running ");
@@ -96,7 +95,7 @@ static void a_split_shows_in_status_metrics_and_log(void **state)
 	publish(0);
 	propose(1, 2, 0, 1);
 	block[1].cast = CAST_NONE;
-	block[1].cast_number = (struct proposal_id){ 0 };
+	block[1].cast_number = (struct proposal_id){};
 	publish(1);
 	assert_int_equal(witness("status demo"), 0);
 	assert_printed("cluster demo: no node has the vote\n");
@@ -118,9 +117,8 @@ static void a_split_shows_in_status_metrics_and_log(void **state)
 		"\n1          no       running   absent     1.2b           1\n2          yes ");
 }
 
-static void the_manual_has_a_true_sample(void **state)
+static void the_manual_has_a_true_sample(void **)
 {
-	(void)state;
 	enter_ring(0, 0x2b, 1);
 	enter_ring(1, 0x2b, 2);
 	propose(0, 2, 1, 0);
@@ -133,9 +131,8 @@ static void the_manual_has_a_true_sample(void **state)
 			 0);
 }
 
-static void a_grant_ends_with_the_corosync_of_its_node(void **state)
+static void a_grant_ends_with_the_corosync_of_its_node(void **)
 {
-	(void)state;
 	block[1].host_life++;
 	publish(1);
 	assert_int_equal(witness("status demo"), 0);
@@ -143,9 +140,8 @@ static void a_grant_ends_with_the_corosync_of_its_node(void **state)
 }
 
 /* Node 1 rests within its lease. Node 2 hangs, and its connection stays open. */
-static void a_silent_holder_has_the_vote_until_its_lease_is_over(void **state)
+static void a_silent_holder_has_the_vote_until_its_lease_is_over(void **)
 {
-	(void)state;
 	for (uint32_t i = 0; i < 2; i++) {
 		block[i].reads |= READS_REST | 60 << READS_BITS;
 		block[i].timings = (struct timings){ i == 0 ? 90000 : 300, 1, 1, 10, 0 };
@@ -167,9 +163,8 @@ static void a_silent_holder_has_the_vote_until_its_lease_is_over(void **state)
 	assert_printed("cluster demo: nodes 1,2 have the vote");
 }
 
-static void only_a_change_is_logged(void **state)
+static void only_a_change_is_logged(void **)
 {
-	(void)state;
 	stop();
 	assert_int_equal(run(": >\"$T/log\""), 0);
 	witness_start();
@@ -181,9 +176,8 @@ static void only_a_change_is_logged(void **state)
 	assert_int_equal(run(LOG), 1);
 }
 
-static void the_files_show_the_vote_without_the_service(void **state)
+static void the_files_show_the_vote_without_the_service(void **)
 {
-	(void)state;
 	witness_kill();
 	assert_int_equal(witness("status demo"), 1);
 	assert_printed("cluster demo: nodes 1,2 have the vote");
@@ -193,9 +187,8 @@ static void the_files_show_the_vote_without_the_service(void **state)
 	assert_printed("\nwarning: no node is connected, ");
 }
 
-static void a_cluster_without_a_usable_disk_is_an_error(void **state)
+static void a_cluster_without_a_usable_disk_is_an_error(void **)
 {
-	(void)state;
 	assert_int_equal(witness("status other"), 1);
 	assert_printed("cluster other has no disk here");
 	assert_int_equal(witness("status ../demo"), 2);

@@ -107,9 +107,8 @@ static int end_serving(void **state)
 	return remove_folder(state);
 }
 
-static void an_idle_witness_finds_a_failure_and_its_end(void **state)
+static void an_idle_witness_finds_a_failure_and_its_end(void **)
 {
-	(void)state;
 	assert_int_equal(state_in_reply(), STORAGE_WORKS);
 	fault = EROFS;
 	skipped_ms += STORAGE_TEST_MS;
@@ -122,19 +121,17 @@ static void an_idle_witness_finds_a_failure_and_its_end(void **state)
 	beat_until(STORAGE_WORKS);
 }
 
-static void a_lack_of_memory_is_not_blamed_on_the_storage(void **state)
+static void a_lack_of_memory_is_not_blamed_on_the_storage(void **)
 {
 	char text[256] = "";
 
-	(void)state;
 	storage_watch_explain(&(struct journal_stats){ .last_error = ENOMEM }, text, sizeof(text));
 	assert_non_null(strstr(text, "more memory"));
 	assert_null(strstr(text, "storage"));
 }
 
-static void a_test_that_hangs_holds_up_no_heartbeat(void **state)
+static void a_test_that_hangs_holds_up_no_heartbeat(void **)
 {
-	(void)state;
 	fault = HANG;
 	skipped_ms += STORAGE_TEST_MS;
 	for (int i = 0; i < PATIENCE_MS && !hanging; i++)
@@ -146,11 +143,10 @@ static void a_test_that_hangs_holds_up_no_heartbeat(void **state)
 }
 
 /* EPERM and EINVAL mean that a block was refused, so a storage error must not look like them. */
-static void no_error_of_the_storage_looks_like_a_refusal(void **state)
+static void no_error_of_the_storage_looks_like_a_refusal(void **)
 {
 	static const int errors[] = { EROFS, EPERM, EACCES, EINVAL, EUCLEAN, ESHUTDOWN, EIO };
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(errors); i++) {
 		fault = errors[i];
 		block.sequence += SEQUENCE_RANGE;

@@ -11,7 +11,7 @@
 #include "base/util.h"
 #include "wire/witness/witnessaddr.h"
 
-static void what_is_wrong_is_explained(void **state)
+static void what_is_wrong_is_explained(void **)
 {
 	static const struct {
 		const char *text;
@@ -41,7 +41,6 @@ static void what_is_wrong_is_explained(void **state)
 	};
 	struct witness_address a;
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		const char *why = witnessaddr_parse(table[i].text, &a);
 
@@ -50,7 +49,7 @@ static void what_is_wrong_is_explained(void **state)
 	}
 }
 
-static void each_text_is_written_as_it_was_read(void **state)
+static void each_text_is_written_as_it_was_read(void **)
 {
 	static const char *const table[] = {
 		"witness:arbiter.example.org",
@@ -61,7 +60,6 @@ static void each_text_is_written_as_it_was_read(void **state)
 	struct witness_address a;
 	char text[200];
 
-	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		assert_null(witnessaddr_parse(table[i], &a));
 		assert_true(witnessaddr_format(&a, text, sizeof(text)));
@@ -73,11 +71,10 @@ static void each_text_is_written_as_it_was_read(void **state)
 	assert_string_equal(text, "witness:a");
 }
 
-static void a_list_of_hosts_has_blanks_or_commas(void **state)
+static void a_list_of_hosts_has_blanks_or_commas(void **)
 {
 	struct witness_address a;
 
-	(void)state;
 	memset(&a, 0, sizeof(a));
 	assert_non_null(witnessaddr_add_hosts(&a, " "));
 	assert_null(witnessaddr_add_hosts(&a, " 192.0.2.1  arbiter.example.org,2001:db8::1"));
@@ -94,5 +91,5 @@ int main(void)
 		cmocka_unit_test(a_list_of_hosts_has_blanks_or_commas),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -20,16 +20,15 @@ static char path[BLKDEV_PATH_SIZE];
 static pid_t child[2];
 
 /* Two arbiters whose paths differ in their text alone. */
-static int start(void **state)
+static int start(void **)
 {
 	static struct config config;
 	char directory[BLKDEV_PATH_SIZE];
 
-	(void)state;
 	write_conf(conf_text);
 	assert_true(fixture_file("disk", 1024 * 1024, path));
 	assert_int_equal(call(disk_main, "disk", "init", "--lab", "--label", "unit", "--config",
-			      conf, path, NULL),
+			      conf, path, nullptr),
 			 0);
 	memset(&config, 0, sizeof(config));
 	config.policy.arbiter_count = 2;
@@ -78,7 +77,7 @@ static void worker_start(uint32_t arbiter_index)
 static void worker_end(uint32_t arbiter_index)
 {
 	(void)kill(child[arbiter_index], SIGKILL);
-	(void)waitpid(child[arbiter_index], NULL, 0);
+	(void)waitpid(child[arbiter_index], nullptr, 0);
 }
 
 /* Wait for a worker's first report. */
@@ -94,7 +93,7 @@ static void expect_logged(uint32_t arbiter_index, const char *phrase)
 	struct log_record r;
 
 	while (queue_take(&shm->log_lines[PROC_DISK0 + arbiter_index].queue, &r, sizeof(r)) != 0)
-		if (strstr(r.text, phrase) != NULL)
+		if (strstr(r.text, phrase) != nullptr)
 			return;
 	fail_msg("arbiter %u did not say '%s'", arbiter_index, phrase);
 }

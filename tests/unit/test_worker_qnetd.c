@@ -20,8 +20,8 @@ static uint64_t connection;
 
 static bool shell(const char *command)
 {
-	const char *const argv[] = { "sh", "-c", command, NULL };
-	char *output = NULL;
+	const char *const argv[] = { "sh", "-c", command, nullptr };
+	char *output = nullptr;
 	int code = child_run(argv, &(struct child_options){ .timeout_ms = PATIENCE_MS }, &output);
 
 	free(output);
@@ -50,12 +50,12 @@ static int start_server(void **state)
 					 .sin_addr.s_addr = htonl(INADDR_LOOPBACK) };
 	int result = qnetd_start(state);
 
-	if (result != 0 || qnetd.lacks != NULL)
+	if (result != 0 || qnetd.lacks != nullptr)
 		return result;
 	if (!shell("nft 'add table ip lab; add chain ip lab in "
 		   "{ type filter hook input priority 0; }'"))
 		qnetd.lacks = "needs nftables";
-	if (mount("tmpfs", "/etc", "tmpfs", 0, NULL) != 0 ||
+	if (mount("tmpfs", "/etc", "tmpfs", 0, nullptr) != 0 ||
 	    !shell("echo hosts: files dns >/etc/nsswitch.conf && "
 		   "echo nameserver 127.0.0.1 >/etc/resolv.conf && ln -s /run/hosts /etc"))
 		return -1;
@@ -88,11 +88,10 @@ static void start_worker(void)
 	fork_worker();
 }
 
-static int end_worker(void **state)
+static int end_worker(void **)
 {
-	(void)state;
 	if (worker > 0 && kill(worker, SIGKILL) == 0)
-		(void)waitpid(worker, NULL, 0);
+		(void)waitpid(worker, nullptr, 0);
 	worker = 0;
 	return 0;
 }
@@ -104,7 +103,7 @@ static void order(enum qnet_order_type type, const struct qnet_request *request)
 	if (type == QNET_OPEN)
 		connection++;
 	o.connection = connection;
-	if (request != NULL)
+	if (request != nullptr)
 		o.request = *request;
 	assert_true(queue_put(&shm->qnet_orders.queue, &o, sizeof(o)));
 	shm_wake(shm, PROC_DISK0);
@@ -112,7 +111,7 @@ static void order(enum qnet_order_type type, const struct qnet_request *request)
 
 static struct qnet_reply await_news(enum qnet_news_type type, uint32_t within_ms)
 {
-	struct qnet_news news = { 0 };
+	struct qnet_news news = {};
 
 	/* Count the naps, so that a pause of the whole machine does not fail the test. */
 	for (uint32_t ms = 0; news.connection != connection;) {
@@ -136,7 +135,7 @@ static void log_in(uint32_t within_ms)
 static void start_logged_in(void)
 {
 	start_worker();
-	order(QNET_OPEN, NULL);
+	order(QNET_OPEN, nullptr);
 	log_in(PATIENCE_MS);
 }
 
@@ -149,7 +148,7 @@ static void fall_silent(void)
 
 static void await_failure(enum arbiter_failure failure)
 {
-	struct shm_trouble trouble = { 0 };
+	struct shm_trouble trouble = {};
 
 	for (uint32_t ms = 0; trouble.code != failure; ms += 10) {
 		assert_true(ms < PATIENCE_MS);
@@ -173,7 +172,7 @@ static void a_connection_stands_as_soon_as_the_path_is_back(void **state)
 		new_cluster();
 		start_worker();
 		filter(rows[i].verdict);
-		order(QNET_OPEN, NULL);
+		order(QNET_OPEN, nullptr);
 		await_failure(rows[i].failure);
 		heal();
 		log_in(SOON_MS);
@@ -187,52 +186,49 @@ static void a_silent_name_server_does_not_delay_the_known_address(void **state)
 	start_logged_in();
 	assert_true(shell(": >/run/hosts"));
 	fall_silent();
-	order(QNET_OPEN, NULL);
+	order(QNET_OPEN, nullptr);
 	clock_sleep_ms(2000);
 	heal();
 	log_in(SOON_MS);
 	(void)end_worker(state);
 	fork_worker();
 	(void)await_news(QNET_CLOSED, PATIENCE_MS);
-	order(QNET_OPEN, NULL);
+	order(QNET_OPEN, nullptr);
 	log_in(SOON_MS);
 }
 
-static void a_changed_address_is_found(void **state)
+static void a_changed_address_is_found(void **)
 {
-	(void)state;
 	new_cluster();
 	start_worker();
 	assert_true(shell("echo 127.0.0.2 third >/run/hosts"));
-	order(QNET_OPEN, NULL);
+	order(QNET_OPEN, nullptr);
 	await_failure(FAILURE_NOT_LISTENING);
 	assert_true(shell("echo 127.0.0.1 third >/run/hosts"));
 	log_in(PATIENCE_MS);
 }
 
-static void the_greeting_may_take_longer_than_connect_timeout(void **state)
+static void the_greeting_may_take_longer_than_connect_timeout(void **)
 {
-	(void)state;
 	new_cluster();
 	start_worker();
 	assert_int_equal(kill(qnetd.pid, SIGSTOP), 0);
-	order(QNET_OPEN, NULL);
+	order(QNET_OPEN, nullptr);
 	clock_sleep_ms(1500);
 	assert_int_equal(kill(qnetd.pid, SIGCONT), 0);
 	log_in(PATIENCE_MS);
 }
 
-static void a_silent_connection_does_not_block_the_next_login(void **state)
+static void a_silent_connection_does_not_block_the_next_login(void **)
 {
-	(void)state;
 	new_cluster();
 	start_logged_in();
 	for (int outage = 0; outage < 2; outage++) {
 		fall_silent();
 		for (int i = 0; i < 3; i++) {
-			order(QNET_CLOSE, NULL);
+			order(QNET_CLOSE, nullptr);
 			clock_sleep_ms(50);
-			order(QNET_OPEN, NULL);
+			order(QNET_OPEN, nullptr);
 			clock_sleep_ms(400);
 		}
 		heal();
@@ -249,7 +245,7 @@ static void a_close_without_an_open_ends_the_session(void **state)
 		start_logged_in();
 		if (silent)
 			fall_silent();
-		order(QNET_CLOSE, NULL);
+		order(QNET_CLOSE, nullptr);
 		clock_sleep_ms(50);
 		heal();
 		clock_sleep_ms(silent ? 2000 : SOON_MS);

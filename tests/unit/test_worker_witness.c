@@ -6,13 +6,12 @@
 #include "fixture_witness.h"
 #include "qarbd/worker/worker.h"
 
-static void blocks_are_written_and_read(void **state)
+static void blocks_are_written_and_read(void **)
 {
 	struct shm_disk disk = { .open = false };
 	const struct shm_diskio *p = &shm->diskio[0];
 
-	(void)state;
-	make_disk("demo", NULL);
+	make_disk("demo", nullptr);
 	/* No write of a former daemon can land late on a witness, so there is no wait. */
 	worker_start();
 	wait_open(&disk);
@@ -62,12 +61,11 @@ static void fail_to_store_a_block(struct shm_disk *disk, char journal[BLKDEV_PAT
 	assert_int_equal(shm->diskio[0].write.rc, RC_IO);
 }
 
-static void the_state_of_the_storage_reaches_the_status(void **state)
+static void the_state_of_the_storage_reaches_the_status(void **)
 {
 	struct shm_disk disk = { .open = false };
 	char journal[BLKDEV_PATH_SIZE];
 
-	(void)state;
 	fail_to_store_a_block(&disk, journal);
 	expect_logged("write failed: the storage of the witness has failed");
 	read_header();
@@ -121,24 +119,21 @@ static unsigned int round_without_waiting(void)
 	return spy->read_size;
 }
 
-static void the_read_does_not_wait_for_the_reply_to_the_write(void **state)
+static void the_read_does_not_wait_for_the_reply_to_the_write(void **)
 {
-	(void)state;
 	assert_in_range(round_without_waiting(), 1, SLOTWIRE_SIZE / 2);
 }
 
-static void a_server_without_a_window_gets_plain_blocks(void **state)
+static void a_server_without_a_window_gets_plain_blocks(void **)
 {
-	(void)state;
 	spy->no_window = true;
 	assert_int_equal(round_without_waiting(), 2 * SHM_PAIR_SIZE);
 }
 
-static void a_slow_witness_keeps_its_connection(void **state)
+static void a_slow_witness_keeps_its_connection(void **)
 {
 	struct shm_disk disk = { .open = false };
 
-	(void)state;
 	config.policy.hold_ms = 2000;
 	start_with_disk(&disk);
 	stop(witness_pid);
@@ -152,11 +147,10 @@ static void a_slow_witness_keeps_its_connection(void **state)
 	assert_in_range(spy->probes, 1, 7);
 }
 
-static void a_refused_block_costs_no_connection(void **state)
+static void a_refused_block_costs_no_connection(void **)
 {
 	struct shm_disk disk = { .open = false };
 
-	(void)state;
 	config.policy.hold_ms = PATIENCE_MS; /* a slow flush must not cost one either */
 	start_with_disk(&disk);
 	submit_round(&disk, 4);
@@ -170,12 +164,11 @@ static void a_refused_block_costs_no_connection(void **state)
 	assert_int_equal(spy->connections, 0);
 }
 
-static void a_witness_that_ends_every_connection_is_not_flooded(void **state)
+static void a_witness_that_ends_every_connection_is_not_flooded(void **)
 {
 	struct shm_disk disk = { .open = false };
 	uint64_t start_ms = clock_now_ms();
 
-	(void)state;
 	spy->wrong_step = true;
 	start_with_disk(&disk);
 	submit_round(&disk, 1);
@@ -185,11 +178,10 @@ static void a_witness_that_ends_every_connection_is_not_flooded(void **state)
 	assert_in_range(spy->connections, 1, 6 + (clock_now_ms() - start_ms) / 500);
 }
 
-static void a_witness_that_restarts_during_a_rest_is_connected_again(void **state)
+static void a_witness_that_restarts_during_a_rest_is_connected_again(void **)
 {
 	struct shm_disk disk = { .open = false };
 
-	(void)state;
 	config.policy.rest_ms = 30000;
 	start_with_disk(&disk);
 	spy->connections = 0;
@@ -201,13 +193,12 @@ static void a_witness_that_restarts_during_a_rest_is_connected_again(void **stat
 	assert_int_equal(shm->diskio[0].write.rc, RC_OK);
 }
 
-static void a_witness_that_restarts_costs_no_request(void **state)
+static void a_witness_that_restarts_costs_no_request(void **)
 {
 	struct shm_disk disk = { .open = false };
 	const struct shm_diskio *p = &shm->diskio[0];
 	uint64_t start_ms;
 
-	(void)state;
 	start_with_disk(&disk);
 	submit_block(&disk, 1);
 	assert_true(ended(&p->write, PATIENCE_MS));
@@ -230,9 +221,8 @@ static void a_witness_that_restarts_costs_no_request(void **state)
  * the client is delayed. */
 static volatile sig_atomic_t late;
 
-static void be_late(int number)
+static void be_late(int)
 {
-	(void)number;
 	late = 1;
 }
 
@@ -285,20 +275,19 @@ static pid_t one_connection(uint32_t *at)
 	(void)signal(SIGUSR1, be_late);
 	a.sin_port = htons((uint16_t)port);
 	if (connect(server, (const struct sockaddr *)&a, sizeof(a)) == 0)
-		relay(accept(listener, NULL, NULL), server);
+		relay(accept(listener, nullptr, nullptr), server);
 	_exit(1);
 }
 
 /* The worker tries a new connection meanwhile, but does not get one. */
-static void an_answer_that_is_late_is_taken(void **state)
+static void an_answer_that_is_late_is_taken(void **)
 {
 	struct shm_disk disk = { .open = false };
 	const struct shm_diskio *p = &shm->diskio[0];
 	uint32_t at;
 	pid_t way = one_connection(&at);
 
-	(void)state;
-	make_disk("demo", NULL);
+	make_disk("demo", nullptr);
 	(void)snprintf(config.arbiter[0].device, sizeof(config.arbiter[0].device),
 		       "witness:127.0.0.1:%u/demo?tls=off", at);
 	worker_start();
@@ -313,15 +302,14 @@ static void an_answer_that_is_late_is_taken(void **state)
 	assert_true(ended(&p->write, PATIENCE_MS));
 	assert_int_equal(p->write.rc, RC_OK);
 	(void)kill(way, SIGKILL);
-	(void)waitpid(way, NULL, 0);
+	(void)waitpid(way, nullptr, 0);
 }
 
-static void a_worker_that_dies_is_followed_by_one_that_goes_on(void **state)
+static void a_worker_that_dies_is_followed_by_one_that_goes_on(void **)
 {
 	struct shm_disk disk = { .open = false };
 	const struct shm_diskio *p = &shm->diskio[0];
 
-	(void)state;
 	start_with_disk(&disk);
 	submit_block(&disk, 1);
 	assert_true(ended(&p->write, PATIENCE_MS));
@@ -335,12 +323,11 @@ static void a_worker_that_dies_is_followed_by_one_that_goes_on(void **state)
 	assert_int_equal(p->write.rc, RC_OK);
 }
 
-static void another_disk_is_not_taken_for_the_one_that_was_used(void **state)
+static void another_disk_is_not_taken_for_the_one_that_was_used(void **)
 {
 	struct shm_disk disk = { .open = false };
 	const struct shm_diskio *p = &shm->diskio[0];
 
-	(void)state;
 	start_with_disk(&disk);
 	make_disk("demo", "--force");
 	submit_block(&disk, 1);

@@ -6,15 +6,14 @@
 #include "qarbd/worker/worker.h"
 #include "sys/certificate.h"
 
-static void why_a_witness_is_not_used_is_logged_in_one_line(void **state)
+static void why_a_witness_is_not_used_is_logged_in_one_line(void **)
 {
 	struct shm_disk disk = { .open = false };
 
-	(void)state;
 	worker_start();
 	expect_logged("no quorum disk: see qarbctl disk init");
 	expect_failure(FAILURE_NOT_INITIALISED);
-	make_disk("other", NULL);
+	make_disk("other", nullptr);
 	expect_logged("the disk belongs to cluster 'other', not to 'demo', so it is not used");
 	expect_failure(FAILURE_OTHER_CLUSTER);
 	witness_kill();
@@ -29,14 +28,13 @@ static void why_a_witness_is_not_used_is_logged_in_one_line(void **state)
 }
 
 /* One address of the machine does not answer: there is no listener, or a silent one. */
-static void one_address_that_answers_is_enough(void **state)
+static void one_address_that_answers_is_enough(void **)
 {
 	struct sockaddr_in a = { .sin_family = AF_INET, .sin_port = htons((uint16_t)port) };
 	struct shm_disk disk = { .open = false };
 	int silent = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
 
-	(void)state;
-	make_disk("demo", NULL);
+	make_disk("demo", nullptr);
 	a.sin_addr.s_addr = htonl(INADDR_LOOPBACK + 2);
 	assert_true(silent >= 0 && bind(silent, (const struct sockaddr *)&a, sizeof(a)) == 0 &&
 		    listen(silent, 8) == 0);
@@ -71,40 +69,37 @@ static void start_with_spare_address(struct shm_disk *disk)
 	start_with_disk(disk);
 }
 
-static void a_dead_address_is_found_while_another_one_works(void **state)
+static void a_dead_address_is_found_while_another_one_works(void **)
 {
 	struct shm_disk disk = { .open = false };
 
-	(void)state;
 	start_with_spare_address(&disk);
 	expect_dead_address(&disk, "connection refused");
 }
 
 /* The worker is connected before the other server starts, so it cannot choose that one. */
-static void an_address_of_another_server_is_no_spare(void **state)
+static void an_address_of_another_server_is_no_spare(void **)
 {
 	struct shm_disk disk = { .open = false };
 	char number[16];
 	pid_t other;
 
-	(void)state;
 	(void)snprintf(number, sizeof(number), "%u", port);
 	start_with_spare_address(&disk);
 	other = fork();
 	assert_true(other >= 0);
 	if (other == 0) {
 		(void)execlp("nbdkit", "nbdkit", "--exit-with-parent", "--tls=off", "-i",
-			     "127.0.0.3", "-p", number, "memory", "1M", NULL);
+			     "127.0.0.3", "-p", number, "memory", "1M", nullptr);
 		_exit(127);
 	}
 	expect_dead_address(&disk, "it is another witness");
 	(void)kill(other, SIGKILL);
-	assert_int_equal(waitpid(other, NULL, 0), other);
+	assert_int_equal(waitpid(other, nullptr, 0), other);
 }
 
-static void a_host_that_nobody_knows_is_logged(void **state)
+static void a_host_that_nobody_knows_is_logged(void **)
 {
-	(void)state;
 	(void)snprintf(config.arbiter[0].device, sizeof(config.arbiter[0].device),
 		       "witness:nohost.invalid/demo?tls=off");
 	worker_start();
@@ -112,36 +107,33 @@ static void a_host_that_nobody_knows_is_logged(void **state)
 	expect_failure(FAILURE_NO_NAME);
 }
 
-static void a_healthy_start_logs_no_error_while_the_host_is_looked_up(void **state)
+static void a_healthy_start_logs_no_error_while_the_host_is_looked_up(void **)
 {
 	struct shm_disk disk = { .open = false };
 	struct log_record r;
 
-	(void)state;
-	make_disk("demo", NULL);
+	make_disk("demo", nullptr);
 	lookup_us = 100000;
 	worker_start();
 	wait_open(&disk);
 	while (queue_take(&shm->log_lines[PROC_DISK0].queue, &r, sizeof(r)) != 0)
-		if (strstr(r.text, "trying again") != NULL)
+		if (strstr(r.text, "trying again") != nullptr)
 			fail_msg("%s", r.text);
 }
 
-static void a_name_service_that_hangs_is_logged(void **state)
+static void a_name_service_that_hangs_is_logged(void **)
 {
-	(void)state;
 	lookup_us = 60000000;
 	worker_start();
 	expect_logged("host 127.0.0.1: the name service has not answered yet");
 	expect_failure(FAILURE_NO_NAME);
 }
 
-static void the_name_of_a_silent_witness_is_looked_up_again(void **state)
+static void the_name_of_a_silent_witness_is_looked_up_again(void **)
 {
 	struct shm_disk disk = { .open = false };
 
-	(void)state;
-	make_disk("demo", NULL);
+	make_disk("demo", nullptr);
 	fixture_path("moved", moved);
 	(void)snprintf(config.arbiter[0].device, sizeof(config.arbiter[0].device),
 		       "witness:moving.invalid:%u/demo?tls=off", port);
@@ -152,11 +144,10 @@ static void the_name_of_a_silent_witness_is_looked_up_again(void **state)
 	assert_int_equal(rmdir(moved), 0);
 }
 
-static void another_reason_is_logged_too(void **state)
+static void another_reason_is_logged_too(void **)
 {
 	struct shm_disk disk = { .open = false };
 
-	(void)state;
 	start_with_disk(&disk);
 	witness_kill();
 	submit_block(&disk, 1);
@@ -247,13 +238,12 @@ static void witness_is_back(const struct shm_diskio *p)
 }
 
 /* The kernel retransmits a lost SYN after 1 s, 3 s and 7 s. The worker must not wait for that. */
-static void a_witness_that_was_not_heard_is_back_at_once(void **state)
+static void a_witness_that_was_not_heard_is_back_at_once(void **)
 {
 	struct shm_disk disk = { .open = false };
 	const struct shm_diskio *p = &shm->diskio[0];
 	int fds[3];
 
-	(void)state;
 	start_with_disk(&disk);
 	for (uint64_t i = 1; i <= 4; i++) {
 		witness_kill();
@@ -266,14 +256,13 @@ static void a_witness_that_was_not_heard_is_back_at_once(void **state)
 }
 
 /* Of two attempts to connect one is refused, and the other one's request was lost. */
-static void a_refusal_does_not_end_the_asking(void **state)
+static void a_refusal_does_not_end_the_asking(void **)
 {
 	struct shm_disk disk = { .open = false };
 	const struct shm_diskio *p = &shm->diskio[0];
 	struct sockaddr_in a;
 	int silent;
 
-	(void)state;
 	start_with_disk(&disk);
 	witness_kill();
 	submit_block(&disk, 1);
@@ -288,14 +277,13 @@ static FILE *slow_run;
 
 /* The test of a silent witness has to outwait the kernel's timers, which takes 11 s. So a second
  * process runs it at the same time as the other tests. */
-static void the_slow_test_has_passed(void **state)
+static void the_slow_test_has_passed(void **)
 {
 	char output[8192];
 
-	(void)state;
 	assert_non_null(slow_run);
 	output[fread(output, 1, sizeof(output) - 1, slow_run)] = 0;
-	if (pclose(slow_run) != 0 || strstr(output, "[  PASSED  ] 1 test") == NULL)
+	if (pclose(slow_run) != 0 || strstr(output, "[  PASSED  ] 1 test") == nullptr)
 		fail_msg("%s", output);
 }
 

@@ -41,11 +41,10 @@ static void split(struct lab *l)
 	lab_run(l, 400);
 }
 
-static void a_weight_is_in_the_slot_within_one_beat(void **state)
+static void a_weight_is_in_the_slot_within_one_beat(void **)
 {
 	struct lab *l = ring_of_two(true);
 
-	(void)state;
 	set_weight(l, 1, 10);
 	lab_run(l, l->policy.interval_ms);
 	assert_int_equal(l->disk[1].weight, 10);
@@ -56,11 +55,10 @@ static void a_weight_is_in_the_slot_within_one_beat(void **state)
 	free(l);
 }
 
-static void the_heavier_half_wins_against_the_tie_breaker(void **state)
+static void the_heavier_half_wins_against_the_tie_breaker(void **)
 {
 	struct lab *l = ring_of_two(true);
 
-	(void)state;
 	set_weight(l, 1, 10);
 	lab_run(l, 500);
 	split(l);
@@ -70,11 +68,10 @@ static void the_heavier_half_wins_against_the_tie_breaker(void **state)
 	free(l);
 }
 
-static void weights_decide_nothing_when_switched_off(void **state)
+static void weights_decide_nothing_when_switched_off(void **)
 {
 	struct lab *l = ring_of_two(false);
 
-	(void)state;
 	set_weight(l, 1, 10);
 	lab_run(l, 500);
 	split(l);
@@ -83,11 +80,10 @@ static void weights_decide_nothing_when_switched_off(void **state)
 	free(l);
 }
 
-static void a_weight_that_lapsed_before_the_split_decides_nothing(void **state)
+static void a_weight_that_lapsed_before_the_split_decides_nothing(void **)
 {
 	struct lab *l = ring_of_two(true);
 
-	(void)state;
 	set_weight(l, 1, 10);
 	lab_run(l, 500);
 	set_weight(l, 1, 0);
@@ -97,12 +93,11 @@ static void a_weight_that_lapsed_before_the_split_decides_nothing(void **state)
 	free(l);
 }
 
-static void a_weight_moves_no_grant_in_a_healthy_ring(void **state)
+static void a_weight_moves_no_grant_in_a_healthy_ring(void **)
 {
 	struct lab *l = ring_of_two(true);
 	struct grant before[2] = { l->disk[0].value.grant, l->disk[1].value.grant };
 
-	(void)state;
 	assert_true(before[0].set == 3 || before[1].set == 3);
 	for (uint32_t w = 1; w <= 20; w++) {
 		set_weight(l, w % 2, w * 100);
@@ -117,11 +112,10 @@ static void a_weight_moves_no_grant_in_a_healthy_ring(void **state)
 	free(l);
 }
 
-static void a_restarted_daemon_keeps_its_weight(void **state)
+static void a_restarted_daemon_keeps_its_weight(void **)
 {
 	struct lab *l = ring_of_two(true);
 
-	(void)state;
 	set_weight(l, 1, 10);
 	lab_run(l, 500);
 	lab_start(l, 1, 102);
@@ -145,5 +139,5 @@ int main(void)
 		cmocka_unit_test(a_restarted_daemon_keeps_its_weight),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

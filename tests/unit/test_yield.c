@@ -62,11 +62,10 @@ static uint32_t voting(const struct lab *l)
 	return set;
 }
 
-static void a_node_that_is_not_fit_stops_voting_at_once(void **state)
+static void a_node_that_is_not_fit_stops_voting_at_once(void **)
 {
 	struct lab *l = ring_of(2);
 
-	(void)state;
 	send_fitness(l, 0, false);
 	lab_run(l, 1);
 	assert_int_equal(voting(l), 2);
@@ -78,11 +77,10 @@ static void a_node_that_is_not_fit_stops_voting_at_once(void **state)
 	free(l);
 }
 
-static void where_no_node_is_fit_all_go_on(void **state)
+static void where_no_node_is_fit_all_go_on(void **)
 {
 	struct lab *l = ring_of(3);
 
-	(void)state;
 	for (uint32_t i = 0; i < 3; i++) {
 		send_fitness(l, i, false);
 		lab_run(l, SPREAD_MS / 2);
@@ -95,11 +93,10 @@ static void where_no_node_is_fit_all_go_on(void **state)
 }
 
 /* Pacemaker decides on one of its nodes, and stops all services where that has no quorum. */
-static void a_ring_that_needs_the_device_keeps_it_on_every_node(void **state)
+static void a_ring_that_needs_the_device_keeps_it_on_every_node(void **)
 {
 	struct lab *l = ring_of(3);
 
-	(void)state;
 	l->node[2].up = false;
 	lab_view(l, 0, 6, ids, 2);
 	lab_view(l, 1, 6, ids, 2);
@@ -113,11 +110,10 @@ static void a_ring_that_needs_the_device_keeps_it_on_every_node(void **state)
 	free(l);
 }
 
-static void one_fit_node_wins_against_three_that_are_not(void **state)
+static void one_fit_node_wins_against_three_that_are_not(void **)
 {
 	struct lab *l = ring_of(4);
 
-	(void)state;
 	for (uint32_t i = 0; i < 3; i++)
 		send_fitness(l, i, false);
 	lab_run(l, 1000);
@@ -126,11 +122,10 @@ static void one_fit_node_wins_against_three_that_are_not(void **state)
 	free(l);
 }
 
-static void among_nodes_that_are_all_unfit_size_decides(void **state)
+static void among_nodes_that_are_all_unfit_size_decides(void **)
 {
 	struct lab *l = ring_of(4);
 
-	(void)state;
 	for (uint32_t i = 0; i < 4; i++)
 		send_fitness(l, i, false);
 	lab_run(l, 1000);
@@ -140,11 +135,10 @@ static void among_nodes_that_are_all_unfit_size_decides(void **state)
 }
 
 /* The holder of the vote loses its router during a split. */
-static void a_partition_that_cannot_serve_any_more_hands_over(void **state)
+static void a_partition_that_cannot_serve_any_more_hands_over(void **)
 {
 	struct lab *l = ring_of(2);
 
-	(void)state;
 	split(l, 1);
 	assert_int_equal(voting(l), 1);
 	send_fitness(l, 0, false);
@@ -176,9 +170,8 @@ static enum self_act after_unfitness(bool was_fit, uint64_t ms)
 	return self;
 }
 
-static void on_loss_is_done_when_others_stay_fit(void **state)
+static void on_loss_is_done_when_others_stay_fit(void **)
 {
-	(void)state;
 	assert_int_equal(after_unfitness(true, SPREAD_MS), SELF_NOTHING);
 	assert_int_equal(after_unfitness(true, SPREAD_MS + 1500), SELF_REBOOT);
 	/* If a node comes back and its router is still away, it does not reboot again and again. */
@@ -197,5 +190,5 @@ int main(void)
 		cmocka_unit_test(on_loss_is_done_when_others_stay_fit),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

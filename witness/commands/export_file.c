@@ -37,7 +37,7 @@ static uint8_t *make_buffer(struct export_file *p, size_t size)
 {
 	free(p->buffer);
 	p->buffer = malloc(size);
-	if (p->buffer == NULL)
+	if (p->buffer == nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
 	return p->buffer;
 }
@@ -52,7 +52,7 @@ static void write_seal(const struct export_file *p, const char *seal)
 
 static void remove_unsealed(void)
 {
-	if (unsealed != NULL)
+	if (unsealed != nullptr)
 		(void)unlink(unsealed);
 }
 
@@ -90,7 +90,7 @@ void export_file_finish(struct export_file *p)
 	uint8_t now[8];
 	int dir;
 
-	bytes_store_u64(now, (uint64_t)time(NULL));
+	bytes_store_u64(now, (uint64_t)time(nullptr));
 	export_file_add(p, PARCEL_END, "", now, sizeof(now));
 	(void)snprintf(path, sizeof(path), "%s", p->path);
 	dir = open(dirname(path), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -100,13 +100,13 @@ void export_file_finish(struct export_file *p)
 
 void export_file_seal(struct export_file *p)
 {
-	unsealed = NULL;
+	unsealed = nullptr;
 	write_seal(p, SEAL);
 }
 
 /* ---- reading ---- */
 
-static _Noreturn void refuse(const struct export_file *p, const char *why)
+[[noreturn]] static void refuse(const struct export_file *p, const char *why)
 {
 	COMMAND_FAIL(COMMAND_FAILED, "%s: %s", p->path, why);
 }
@@ -155,7 +155,7 @@ static bool is_valid(const struct export_file_item *item)
 		return strcmp(name, journal_file_name[0]) == 0 ||
 		       strcmp(name, journal_file_name[1]) == 0;
 	case PARCEL_KEY:
-		return name[0] != 0 && strchr(name, '/') == NULL && strcmp(name, ".") != 0 &&
+		return name[0] != 0 && strchr(name, '/') == nullptr && strcmp(name, ".") != 0 &&
 		       strcmp(name, "..") != 0;
 	}
 	return false;

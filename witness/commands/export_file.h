@@ -7,7 +7,6 @@
 #define WITNESS_COMMANDS_EXPORT_FILE_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -51,7 +51,7 @@ static void need(bool good, const char *file)
 
 static bool exists(int dir, const char *file)
 {
-	return fstatat(dir, file, &(struct stat){ 0 }, AT_SYMLINK_NOFOLLOW) == 0;
+	return fstatat(dir, file, &(struct stat){}, AT_SYMLINK_NOFOLLOW) == 0;
 }
 
 static void delete_file(const char *file)
@@ -73,7 +73,7 @@ static void write_file(const char *file, const char *text)
 		(void)setfsuid(0);
 }
 
-/* in: cluster, NULL for a shared key. */
+/* in: cluster, nullptr for a shared key. */
 static void write_key(const char *file, const char *cluster)
 {
 	struct keyfile_key key = { .size = KEYS_SECRET_SIZE, .name = "qarb" };
@@ -82,7 +82,7 @@ static void write_key(const char *file, const char *cluster)
 
 	need(getentropy(key.secret, key.size) == 0 && getentropy(&id, sizeof(id)) == 0, file);
 	/* The name stays below 64 characters. */
-	if (cluster != NULL)
+	if (cluster != nullptr)
 		(void)snprintf(key.name, sizeof(key.name), "%.54s@%08x", cluster, id);
 	keyfile_format(&key, line);
 	write_file(file, line);
@@ -111,7 +111,7 @@ void keys_generate_shared(const struct witness_options *c, int dir)
 {
 	open_directory(c, dir);
 	if (!exists(keys_dir, KEYRING_SHARED))
-		write_key(KEYRING_SHARED, NULL);
+		write_key(KEYRING_SHARED, nullptr);
 	(void)close(keys_dir);
 	(void)fprintf(stderr, "qarb-witness: generated a key that clusters can share: %s/%s\n",
 		      c->keys, KEYRING_SHARED);
@@ -125,7 +125,7 @@ static void take_name(const struct keyfile_key *key, void *name)
 
 static struct cluster_keys look_up(const struct witness_options *c, int state, const char *cluster)
 {
-	struct cluster_keys k = { 0 };
+	struct cluster_keys k = {};
 	char why[KEYFILE_WHY_SIZE], file[KEYRING_FILE_SIZE];
 	int fd;
 
@@ -163,7 +163,7 @@ static struct cluster_keys begin(const struct witness_options *c, int state, con
 /* Enable and start the service, if systemd can run it with these directories. */
 static void start_service(const struct witness_options *c, int state)
 {
-	const char *const argv[] = { "systemctl", "enable", "--now", "qarb-witness", NULL };
+	const char *const argv[] = { "systemctl", "enable", "--now", "qarb-witness", nullptr };
 	bool usual = strcmp(c->state, WITNESS_STATE) == 0 && c->own_keys;
 	char *output;
 
@@ -179,7 +179,7 @@ static void start_service(const struct witness_options *c, int state)
 	free(output);
 }
 
-/* in: previous, the key that goes on working, or NULL. */
+/* in: previous, the key that goes on working, or nullptr. */
 static int make_key(const struct witness_options *c, const char *file, const char *cluster,
 		    const char *previous)
 {
@@ -190,7 +190,7 @@ static int make_key(const struct witness_options *c, const char *file, const cha
 	(void)gethostname(host, sizeof(host));
 	if (c->port != WITNESS_PORT)
 		(void)snprintf(port, sizeof(port), ":%u", (uint16_t)c->port);
-	if (previous == NULL) {
+	if (previous == nullptr) {
 		(void)printf(
 			"Made a new key for cluster %s. Run this on one of its nodes, with a name\n"
 			"or address that all nodes can reach in place of %s:\n\n"
@@ -223,8 +223,8 @@ static void read_given_key(const char *from, struct keyfile_key *key)
 	static char text[KEYFILE_SIZE_MAX];
 	bool is_input = strcmp(from, "-") == 0;
 	FILE *file = is_input ? stdin : fopen(from, "re");
-	size_t size = file != NULL ? fread(text, 1, sizeof(text), file) : 0;
-	int copy = file != NULL && !ferror(file) ? memfd_create("key", MFD_CLOEXEC) : -1;
+	size_t size = file != nullptr ? fread(text, 1, sizeof(text), file) : 0;
+	int copy = file != nullptr && !ferror(file) ? memfd_create("key", MFD_CLOEXEC) : -1;
 	char why[KEYFILE_WHY_SIZE], path[KEYRING_FILE_SIZE];
 
 	if (copy < 0 || write(copy, text, size) != (ssize_t)size)
@@ -267,7 +267,7 @@ static void find_user_of_shared_key(void *context, const char *cluster)
 static void check_namesake(const struct witness_options *c, int dir, struct namesake n)
 {
 	char why[KEYFILE_WHY_SIZE], path[PATH_MAX];
-	struct dirent **files = NULL;
+	struct dirent **files = nullptr;
 	int count = scandir(c->keys, &files, keyring_is_key_file, alphasort);
 
 	need(count >= 0, "");
@@ -293,7 +293,7 @@ static void check_namesake(const struct witness_options *c, int dir, struct name
 /* Bring back the key of a cluster after a new installation. A revoked key must not come back. */
 static int add_given_key(const struct witness_options *c, int dir, const char *cluster)
 {
-	struct keyfile_key key = { 0 };
+	struct keyfile_key key = {};
 	char line[KEYFILE_LINE_SIZE];
 	struct cluster_keys k;
 
@@ -334,14 +334,14 @@ static int add_new_key(const struct witness_options *c, int dir, const char *clu
 		write_file(k.shared, "");
 	else
 		delete_file(k.shared);
-	(void)make_key(c, k.current, cluster, shared ? "The shared key" : NULL);
+	(void)make_key(c, k.current, cluster, shared ? "The shared key" : nullptr);
 	start_service(c, dir);
 	return COMMAND_DONE;
 }
 
 int keys_add(const struct witness_options *c, int dir, const char *cluster)
 {
-	return c->from != NULL ? add_given_key(c, dir, cluster) : add_new_key(c, dir, cluster);
+	return c->from != nullptr ? add_given_key(c, dir, cluster) : add_new_key(c, dir, cluster);
 }
 
 int keys_rotate(const struct witness_options *c, int dir, const char *cluster)
@@ -367,7 +367,7 @@ int keys_rotate(const struct witness_options *c, int dir, const char *cluster)
 static uint32_t count_nodes(const struct witness_options *c, int dir, const char *cluster,
 			    const char *except_key)
 {
-	struct control_socket s = { 0 };
+	struct control_socket s = {};
 	int error = c->force ? 0 : control_socket_ask(dir, SERVICE_WAIT_MS, &s);
 
 	if (error != 0)
@@ -384,7 +384,7 @@ int keys_revoke(const struct witness_options *c, int dir, const char *cluster)
 {
 	struct cluster_keys k = begin(c, dir, cluster);
 	const char *which = c->old ? "previous key" : "key";
-	uint32_t nodes = count_nodes(c, dir, cluster, c->old ? k.name : NULL);
+	uint32_t nodes = count_nodes(c, dir, cluster, c->old ? k.name : nullptr);
 
 	if (c->old ? !k.has_previous : !k.has_file && !k.has_disk)
 		COMMAND_FAIL(COMMAND_FAILED, "cluster %s has no %s here", cluster, which);
@@ -404,7 +404,7 @@ int keys_revoke(const struct witness_options *c, int dir, const char *cluster)
 
 static void remove_disk(const struct witness_options *c, int dir, const char *cluster)
 {
-	uint32_t nodes = count_nodes(c, dir, cluster, NULL);
+	uint32_t nodes = count_nodes(c, dir, cluster, nullptr);
 	int error;
 
 	if (nodes != 0)
@@ -423,7 +423,7 @@ static void remove_disk(const struct witness_options *c, int dir, const char *cl
 /* A valid key outlives the disk, because a disk is also removed to create it again. */
 int keys_remove(const struct witness_options *c, int dir, const char *cluster)
 {
-	struct cluster_keys k = { 0 };
+	struct cluster_keys k = {};
 	char path[PATH_MAX];
 
 	(void)snprintf(path, sizeof(path), "%s/%s", c->keys,

@@ -100,9 +100,9 @@ static void walk_keys(struct move *m, void (*see)(struct move *m, const char *fi
 	if (m->keys < 0)
 		return;
 	list = fdopendir(openat(m->keys, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-	if (list == NULL)
+	if (list == nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "%s/tls: %s", m->options->state, strerror(errno));
-	for (errno = 0; (entry = readdir(list)) != NULL; errno = 0) {
+	for (errno = 0; (entry = readdir(list)) != nullptr; errno = 0) {
 		if (strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0)
 			see(m, entry->d_name);
 	}
@@ -143,20 +143,20 @@ static void add_disk(void *move, const char *cluster)
 	struct move *m = move;
 	uint64_t seen[NODES_MAX];
 	struct store store;
-	const char *why = commands_load_disk(&store, m->dir, cluster, NULL);
+	const char *why = commands_load_disk(&store, m->dir, cluster, nullptr);
 
 	statedir_unload(&store.disk);
-	if (why != NULL && !m->options->force)
+	if (why != nullptr && !m->options->force)
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     "the disk of cluster %s is not used: %s (--force exports the others, "
 			     "and deletes it)",
 			     cluster, why);
-	if (why != NULL) {
+	if (why != nullptr) {
 		command_warn("the disk of cluster %s is left out: %s", cluster, why);
 		return;
 	}
 	need(m, statedir_load(m->dir, cluster, &store.disk, &why), cluster);
-	need(m, why != NULL || store.disk.fd < 0 ? ESTALE : 0, cluster);
+	need(m, why != nullptr || store.disk.fd < 0 ? ESTALE : 0, cluster);
 	memcpy(data, store.disk.image, HEADWIRE_DISK_SIZE);
 	statedir_unload(&store.disk);
 	statedir_read_progress(m->dir, cluster, seen);
@@ -168,11 +168,11 @@ static void add_disk(void *move, const char *cluster)
 
 static void add_journal(struct move *m, const char *file)
 {
-	uint8_t *data = NULL;
+	uint8_t *data = nullptr;
 	size_t size = 0;
 
 	need(m, journal_read_file(file, &data, &size), file);
-	if (data != NULL)
+	if (data != nullptr)
 		export_file_add(&m->parcel, PARCEL_JOURNAL, file, data, size);
 	free(data);
 }
@@ -247,7 +247,7 @@ static void check_parcel(struct move *m)
 		m->disks += item.kind == PARCEL_DISK;
 		m->key_files += item.kind == PARCEL_KEY;
 	}
-	if (!m->options->force && (uint64_t)time(NULL) > bytes_load_u64(item.data) + MOVE_DAY_S)
+	if (!m->options->force && (uint64_t)time(nullptr) > bytes_load_u64(item.data) + MOVE_DAY_S)
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     "%s: exported more than a day ago. If it was ever imported elsewhere, "
 			     "two nodes could get the vote (--force imports it anyway)",

@@ -20,11 +20,11 @@ static void add_cluster(void *context, const char *name)
 	struct status *s = context;
 	struct status_cluster *more = reallocarray(s->cluster, s->count + 1, sizeof(*more));
 
-	if (more == NULL)
+	if (more == nullptr)
 		exit(command_refuse(COMMAND_FAILED, "out of memory"));
 	s->cluster = more;
 	(void)snprintf(more[s->count].name, sizeof(more->name), "%s", name);
-	more[s->count++].nodes = control_socket_count_nodes(&s->service, name, NULL);
+	more[s->count++].nodes = control_socket_count_nodes(&s->service, name, nullptr);
 }
 
 const char *commands_load_disk(struct store *store, int dir, const char *cluster, const char **kind)
@@ -36,23 +36,25 @@ const char *commands_load_disk(struct store *store, int dir, const char *cluster
 	store_init(store, dir, cluster);
 	error = store_load(store);
 	/* The running service may have added to the journal since it was read here. */
-	for (int i = 0; i < LIST_RETRIES && store->unused != NULL && journal_open(dir) == 0; i++)
+	for (int i = 0; i < LIST_RETRIES && store->unused != nullptr && journal_open(dir) == 0; i++)
 		error = store_load(store);
-	if (kind != NULL)
-		*kind = error != 0 ? "cannot be read: " : store->unused != NULL ? "not used: " : "";
+	if (kind != nullptr)
+		*kind = error != 0		   ? "cannot be read: "
+			: store->unused != nullptr ? "not used: "
+						   : "";
 	why = error != 0 ? strerror(error) : store->unused;
-	if (why == NULL && !write_check_header(store->disk.image, &h))
+	if (why == nullptr && !write_check_header(store->disk.image, &h))
 		why = "both copies of the header are corrupt";
 	return why;
 }
 
-/* As commands_load_disk().  out: h, if the result is NULL. */
+/* As commands_load_disk().  out: h, if the result is nullptr. */
 static const char *examine(int dir, const char *cluster, struct disk_header *h, const char **kind)
 {
 	struct store store;
 	const char *why = commands_load_disk(&store, dir, cluster, kind);
 
-	if (why == NULL)
+	if (why == nullptr)
 		(void)write_check_header(store.disk.image, h);
 	statedir_unload(&store.disk);
 	return why;
@@ -60,7 +62,7 @@ static const char *examine(int dir, const char *cluster, struct disk_header *h, 
 
 int commands_list(const struct witness_options *c, int dir)
 {
-	struct status s = { 0 };
+	struct status s = {};
 	int error = journal_open(dir);
 
 	if (error == 0)
@@ -77,7 +79,7 @@ int commands_list(const struct witness_options *c, int dir)
 		struct disk_header h;
 		const char *why = examine(dir, name, &h, &kind);
 
-		if (why != NULL) {
+		if (why != nullptr) {
 			(void)printf("%-20s %s%s\n", name, kind, why);
 			continue;
 		}
@@ -101,7 +103,7 @@ static const char *time_text(int64_t time_s, char text[STATUS_TIME_SIZE])
 	time_t t = (time_t)time_s;
 	struct tm tm;
 
-	if (localtime_r(&t, &tm) == NULL ||
+	if (localtime_r(&t, &tm) == nullptr ||
 	    strftime(text, STATUS_TIME_SIZE, "%Y-%m-%d %H:%M:%S", &tm) == 0)
 		return "?";
 	return text;
@@ -242,7 +244,7 @@ static void check_disks(int dir, struct status *s)
 		if (checked++ == 0 && journal_open(dir) != 0)
 			return;
 		why = examine(dir, name, &h, &kind);
-		if (why != NULL && statedir_has(dir, name))
+		if (why != nullptr && statedir_has(dir, name))
 			(void)snprintf(s->service.error, sizeof(s->service.error),
 				       "the disk of cluster %s is not used: %s", name, why);
 	}

@@ -66,7 +66,7 @@ static void print_node(const struct control_socket *service, const char *cluster
 static void drop_silent(const struct control_socket *service, const struct store *store,
 			const struct slot_map *map, struct members *holders)
 {
-	struct members left = { 0 };
+	struct members left = {};
 
 	FOR_EACH_SLOT (i, slot_map_used(map)) {
 		uint32_t node_id = map->node_id[i];
@@ -104,7 +104,7 @@ static void print_cluster(const struct control_socket *service, const struct sto
 		(void)printf("error: the service does not %s, so no node can renew its vote here\n",
 			     service->state == SERVICE_STOPPED ? "run" : "answer");
 	else if (service_knows_nodes(service) &&
-		 control_socket_count_nodes(service, store->name, NULL) == 0)
+		 control_socket_count_nodes(service, store->name, nullptr) == 0)
 		(void)puts("warning: no node is connected, so this is only what they wrote last");
 	if (service->error[0] != 0)
 		(void)printf("error: %s\n", service->error);
@@ -124,7 +124,7 @@ static bool may_be_in_memory(const struct control_socket *service, const char *c
 
 int commands_status_of(const struct witness_options *c, int dir, const char *cluster)
 {
-	struct status s = { 0 };
+	struct status s = {};
 	struct store store;
 	const char *why;
 	int error = control_socket_ask(dir, SERVICE_WAIT_MS, &s.service);
@@ -140,11 +140,11 @@ int commands_status_of(const struct witness_options *c, int dir, const char *clu
 	if (!statedir_has(dir, cluster))
 		return command_refuse(COMMAND_FAILED, "cluster %s has no disk here: see list",
 				      cluster);
-	why = commands_load_disk(&store, dir, cluster, NULL);
-	if (why == NULL)
+	why = commands_load_disk(&store, dir, cluster, nullptr);
+	if (why == nullptr)
 		print_cluster(&s.service, &store);
 	statedir_unload(&store.disk);
-	if (why != NULL)
+	if (why != nullptr)
 		return command_refuse(COMMAND_FAILED, "the disk of cluster %s is not used: %s",
 				      cluster, why);
 	return status_judge(&s) == STATUS_SERVED ? COMMAND_DONE : COMMAND_FAILED;

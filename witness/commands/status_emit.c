@@ -17,19 +17,19 @@ enum status_verdict status_judge(const struct status *s)
 	return s->service.error[0] != 0 ? STATUS_FAILING : STATUS_SERVED;
 }
 
-/* Print a JSON field, or a metric if e is NULL. */
+/* Print a JSON field, or a metric if e is nullptr. */
 static void print_number(struct emit *e, const char *key, const char *metric, struct field_value v,
 			 const char *about)
 {
-	if (e != NULL) {
+	if (e != nullptr) {
 		field_put(e, key, v, about);
 	} else if (!v.null) {
 		metric = text_make("witness_%s", metric);
 		metrics_header(metric, about);
 		if (strcmp(key + strlen(key) - strlen("_us"), "_us") == 0)
-			metrics_sample(metric, text_make("%.6f", (double)v.number / 1e6), NULL);
+			metrics_sample(metric, text_make("%.6f", (double)v.number / 1e6), nullptr);
 		else
-			metrics_sample(metric, text_make("%" PRIu64, v.number), NULL);
+			metrics_sample(metric, text_make("%" PRIu64, v.number), nullptr);
 	}
 }
 
@@ -126,14 +126,14 @@ void status_print_json(const struct status *s)
 /* A node may have two connections for a moment. They are next to each other. */
 static void print_votes(const struct control_socket *s)
 {
-	const struct export_name *last = NULL;
+	const struct export_name *last = nullptr;
 
 	metrics_header("witness_node_vote",
 		       "Whether a connected node has the vote, as the disk shows it.");
 	for (uint32_t i = 0; i < s->count; i++) {
 		const struct control_socket_connection *c = &s->connection[i];
 
-		if (!c->vote_known || (last != NULL && last->node_id == c->name.node_id &&
+		if (!c->vote_known || (last != nullptr && last->node_id == c->name.node_id &&
 				       strcmp(last->cluster, c->name.cluster) == 0))
 			continue;
 		last = &c->name;
@@ -144,7 +144,7 @@ static void print_votes(const struct control_socket *s)
 
 void status_print_metrics(const struct status *s)
 {
-	print_numbers(NULL, s);
+	print_numbers(nullptr, s);
 	metrics_header("witness_cluster_nodes",
 		       "Number of connected nodes of a cluster with a disk.");
 	for (uint32_t i = 0; i < s->count && service_knows_nodes(&s->service); i++)

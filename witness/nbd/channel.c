@@ -32,7 +32,7 @@ struct channel_login {
  * returns: whether the client is still connected. */
 static bool name_peer(int fd, char text[CHANNEL_PEER_SIZE])
 {
-	struct sockaddr_storage peer = { 0 };
+	struct sockaddr_storage peer = {};
 	socklen_t size = sizeof(peer);
 	char host[CHANNEL_PEER_SIZE - 8];
 	char port[6];
@@ -43,7 +43,7 @@ static bool name_peer(int fd, char text[CHANNEL_PEER_SIZE])
 	    getnameinfo((struct sockaddr *)&peer, size, host, sizeof(host), port, sizeof(port),
 			NI_NUMERICHOST | NI_NUMERICSERV) != 0)
 		(void)snprintf(text, CHANNEL_PEER_SIZE, "local");
-	else if (strchr(host, '.') != NULL && strchr(host, '%') == NULL)
+	else if (strchr(host, '.') != nullptr && strchr(host, '%') == nullptr)
 		(void)snprintf(text, CHANNEL_PEER_SIZE, "%s:%s",
 			       peer.ss_family == AF_INET6 ? strrchr(host, ':') + 1 : host, port);
 	else
@@ -81,10 +81,8 @@ static ssize_t pull(void *channel, void *data, size_t size)
 }
 
 /* GnuTLS has no timeouts here, because channel_cut() ends every wait. */
-static int pull_is_ready(void *channel, unsigned int timeout_ms)
+static int pull_is_ready(void *, unsigned int)
 {
-	(void)channel;
-	(void)timeout_ms;
 	return 1;
 }
 
@@ -94,7 +92,7 @@ static ssize_t push(void *channel, const giovec_t *parts, int count)
 	const struct channel *c = channel;
 	struct msghdr message = { .msg_iov = (struct iovec *)(uintptr_t)parts };
 
-	message.msg_iovlen = (__typeof__(message.msg_iovlen))count;
+	message.msg_iovlen = (typeof(message.msg_iovlen))count;
 	return sendmsg(c->fd, &message, MSG_NOSIGNAL);
 }
 
@@ -159,9 +157,9 @@ void channel_finish(struct channel *c)
 {
 	if (c->secure)
 		(void)gnutls_bye(c->tls, GNUTLS_SHUT_WR);
-	if (c->tls != NULL)
+	if (c->tls != nullptr)
 		gnutls_deinit(c->tls);
-	c->tls = NULL;
+	c->tls = nullptr;
 	c->secure = false;
 }
 
@@ -187,7 +185,7 @@ static int look_up(gnutls_session_t tls, const char *name, gnutls_datum_t *secre
 	}
 	secret->size = c->key.size;
 	secret->data = gnutls_malloc(secret->size);
-	if (secret->data == NULL)
+	if (secret->data == nullptr)
 		return -1;
 	memcpy(secret->data, c->key.secret, secret->size);
 	return 0;
@@ -198,12 +196,12 @@ static bool has_proved_key(const struct channel *c)
 {
 	const char *proved = gnutls_psk_server_get_username(c->tls);
 
-	return proved != NULL && c->key.size != 0 && strcmp(proved, c->key.name) == 0;
+	return proved != nullptr && c->key.size != 0 && strcmp(proved, c->key.name) == 0;
 }
 
 static void explain_failure(struct channel *c, int error)
 {
-	bool by_key = c->login->keys != NULL;
+	bool by_key = c->login->keys != nullptr;
 	bool left = error == GNUTLS_E_PREMATURE_TERMINATION || error == GNUTLS_E_PULL_ERROR ||
 		    error == GNUTLS_E_PUSH_ERROR;
 	gnutls_datum_t text;
@@ -248,10 +246,10 @@ static int prepare_tls(struct channel *c)
 	error = gnutls_priority_set(tls, c->login->priority);
 	if (error != 0)
 		return error;
-	if (c->login->keys != NULL)
+	if (c->login->keys != nullptr)
 		return gnutls_credentials_set(tls, GNUTLS_CRD_PSK, c->login->keys);
 	gnutls_certificate_server_set_request(tls, GNUTLS_CERT_REQUIRE);
-	gnutls_session_set_verify_cert(tls, NULL, 0);
+	gnutls_session_set_verify_cert(tls, nullptr, 0);
 	return gnutls_credentials_set(tls, GNUTLS_CRD_CERTIFICATE, c->login->certificates);
 }
 
@@ -266,7 +264,7 @@ bool channel_start_tls(struct channel *c)
 			error = gnutls_handshake(c->tls);
 		while (error != 0 && !gnutls_error_is_fatal(error));
 	}
-	if (error == 0 && c->login->keys != NULL && !has_proved_key(c))
+	if (error == 0 && c->login->keys != nullptr && !has_proved_key(c))
 		error = GNUTLS_E_INSUFFICIENT_CREDENTIALS;
 	/* GnuTLS turns some failed allocations into other errors. */
 	if (error == GNUTLS_E_MEMORY_ERROR || (error != 0 && errno == ENOMEM && c->why[0] == 0)) {
@@ -286,15 +284,15 @@ bool channel_start_tls(struct channel *c)
 static struct channel_login *keep_login(struct channel_login login, const char *ciphers, char *why)
 {
 	struct channel_login *kept = malloc(sizeof(*kept));
-	unsigned int flags = ciphers != NULL ? GNUTLS_PRIORITY_INIT_DEF_APPEND : 0;
+	unsigned int flags = ciphers != nullptr ? GNUTLS_PRIORITY_INIT_DEF_APPEND : 0;
 	int error = GNUTLS_E_MEMORY_ERROR;
 
-	if (kept != NULL)
-		error = gnutls_priority_init2(&login.priority, ciphers, NULL, flags);
-	if (kept == NULL || error != 0) {
+	if (kept != nullptr)
+		error = gnutls_priority_init2(&login.priority, ciphers, nullptr, flags);
+	if (kept == nullptr || error != 0) {
 		SAY(why, "TLS cannot be set up: %s", gnutls_strerror(error));
 		free(kept);
-		return NULL;
+		return nullptr;
 	}
 	*kept = login;
 	return kept;
@@ -307,7 +305,7 @@ struct channel_login *channel_login_by_key(bool (*find)(const char *name, struct
 
 	if (gnutls_psk_allocate_server_credentials(&login.keys) != 0) {
 		SAY(why, "out of memory");
-		return NULL;
+		return nullptr;
 	}
 	gnutls_psk_set_server_credentials_function(login.keys, look_up);
 	return keep_login(login, "+ECDHE-PSK:+DHE-PSK:+PSK", why);
@@ -348,14 +346,14 @@ static bool load_certificates(gnutls_certificate_credentials_t to, const char *p
 
 struct channel_login *channel_login_by_certificate(const char *path, char why[CHANNEL_WHY_SIZE])
 {
-	struct channel_login login = { 0 };
+	struct channel_login login = {};
 
 	if (gnutls_certificate_allocate_credentials(&login.certificates) != 0) {
 		SAY(why, "out of memory");
-		return NULL;
+		return nullptr;
 	}
 	if (load_certificates(login.certificates, path, why))
-		return keep_login(login, NULL, why);
+		return keep_login(login, nullptr, why);
 	gnutls_certificate_free_credentials(login.certificates);
-	return NULL;
+	return nullptr;
 }

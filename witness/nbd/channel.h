@@ -21,17 +21,17 @@ enum {
 struct channel_login;
 
 /* Pre-shared keys.  in: find, which any thread may call; it returns whether the name has a key.
- * out: why, if the result is NULL. */
+ * out: why, if the result is nullptr. */
 struct channel_login *channel_login_by_key(bool (*find)(const char *name, struct keyfile_key *key),
 					   char why[CHANNEL_WHY_SIZE]);
 /* Certificates of one authority.
  * in: path, of the directory with ca-cert.pem, server-cert.pem, server-key.pem and perhaps
- * ca-crl.pem.  out: why, if the result is NULL. */
+ * ca-crl.pem.  out: why, if the result is nullptr. */
 struct channel_login *channel_login_by_certificate(const char *path, char why[CHANNEL_WHY_SIZE]);
 
 struct channel {
 	int fd;
-	const struct channel_login *login; /* NULL: the witness runs without TLS */
+	const struct channel_login *login; /* nullptr: the witness runs without TLS */
 	char peer[CHANNEL_PEER_SIZE];	   /* the client's address, for messages */
 	bool secure;			   /* the client has logged in */
 	struct keyfile_key key;		   /* if secure: that it has proved; size 0 without keys */

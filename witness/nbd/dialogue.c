@@ -29,7 +29,7 @@ struct handshake {
 	/* The data of the option, and then its answers, which leave together. */
 	uint8_t bytes[3 * NBDWIRE_ANSWER_MAX];
 };
-_Static_assert(sizeof(((struct handshake *)0)->bytes) >= OPTION_DATA_MAX, "an option must fit");
+static_assert(sizeof(((struct handshake *)0)->bytes) >= OPTION_DATA_MAX, "an option must fit");
 
 static _Atomic uint32_t large_total; /* the bytes that large requests hold */
 
@@ -70,9 +70,9 @@ static enum step start_tls(struct dialogue *d, struct handshake *h)
 {
 	if (h->option.size != 0 || d->channel->secure)
 		return answer(d, h, NBDWIRE_ERR_INVALID);
-	if (d->channel->login == NULL)
+	if (d->channel->login == nullptr)
 		return answer(d, h, NBDWIRE_ERR_POLICY);
-	d->complaint = NULL;
+	d->complaint = nullptr;
 	d->channel->logs_in = true;
 	if (answer(d, h, NBDWIRE_ACK) == STEP_END)
 		return STEP_END;
@@ -95,7 +95,7 @@ static size_t describe(struct handshake *h, const struct dialogue_export *e)
 	at += nbdwire_encode_export(at, option, e->size, e->read_only);
 	if (wants[NBDWIRE_INFO_NAME])
 		at += nbdwire_encode_text(at, option, NBDWIRE_INFO_NAME, h->choice.name);
-	if (wants[NBDWIRE_INFO_DESCRIPTION] && e->refusal != NULL)
+	if (wants[NBDWIRE_INFO_DESCRIPTION] && e->refusal != nullptr)
 		at += nbdwire_encode_text(at, option, NBDWIRE_INFO_DESCRIPTION, e->refusal);
 	if (wants[NBDWIRE_INFO_BLOCK_SIZE])
 		at += nbdwire_encode_block_size(at, option, DIALOGUE_PAYLOAD_MAX);
@@ -113,14 +113,14 @@ static enum step choose_export(struct dialogue *d, struct handshake *h, struct d
 		return answer(d, h, NBDWIRE_ERR_TOO_BIG);
 	if (!nbdwire_decode_choice(h->option, h->bytes, &h->choice))
 		return answer(d, h, NBDWIRE_ERR_INVALID);
-	*e = (struct dialogue_export){ 0 };
+	*e = (struct dialogue_export){};
 	if (!d->exports->open(d->channel, h->choice.name, e)) {
 		d->complaint = NO_MEMORY;
 		return STEP_END;
 	}
 	/* Once the client knows that it is admitted, it must not be closed to make room. */
 	if (!only_asks)
-		d->phase = e->refusal != NULL ? DIALOGUE_REFUSED : DIALOGUE_ADMITTED;
+		d->phase = e->refusal != nullptr ? DIALOGUE_REFUSED : DIALOGUE_ADMITTED;
 	sent = channel_send(d->channel, h->bytes, describe(h, e));
 	if (sent && !only_asks)
 		return STEP_REQUESTS;
@@ -138,7 +138,7 @@ static enum step take_option(struct dialogue *d, struct handshake *h, struct dia
 	}
 	if (type == NBDWIRE_OPT_STARTTLS)
 		return start_tls(d, h);
-	if (d->channel->login != NULL && !d->channel->secure) {
+	if (d->channel->login != nullptr && !d->channel->secure) {
 		d->complaint = NO_TLS;
 		return answer(d, h, NBDWIRE_ERR_TLS_REQD);
 	}
@@ -220,7 +220,7 @@ static enum nbdwire_error check_request(const struct dialogue_export *e,
 {
 	bool writes = r->command == NBDWIRE_CMD_WRITE;
 
-	if (e->refusal != NULL || (r->flags != 0 && r->flags != NBDWIRE_CMD_FLAG_FUA))
+	if (e->refusal != nullptr || (r->flags != 0 && r->flags != NBDWIRE_CMD_FLAG_FUA))
 		return NBDWIRE_EINVAL;
 	if (r->command == NBDWIRE_CMD_FLUSH)
 		return r->offset == 0 && r->size == 0 ? NBDWIRE_SUCCESS : NBDWIRE_EINVAL;
@@ -272,12 +272,12 @@ static bool transfer(struct dialogue *d, void *handle, const struct nbdwire_requ
 static bool transfer_with_memory(struct dialogue *d, void *handle, const struct nbdwire_request *r)
 {
 	bool large = r->size > DIALOGUE_SMALL_MAX;
-	uint8_t *reply = NULL;
+	uint8_t *reply = nullptr;
 	bool good;
 
 	if (large && atomic_fetch_add(&large_total, r->size) + r->size > DIALOGUE_LARGE_TOTAL)
 		good = complain(d, "closed: too many large requests are in progress");
-	else if ((reply = malloc(NBDWIRE_REPLY_SIZE + r->size)) == NULL)
+	else if ((reply = malloc(NBDWIRE_REPLY_SIZE + r->size)) == nullptr)
 		good = complain(d, NO_MEMORY);
 	else
 		good = transfer(d, handle, r, reply);
@@ -315,7 +315,7 @@ void dialogue_run(struct dialogue *d)
 	bool opened;
 
 	d->due_ms = clock_now_ms() + d->patience_ms;
-	opened = h != NULL ? negotiate(d, h, &e) : complain(d, NO_MEMORY);
+	opened = h != nullptr ? negotiate(d, h, &e) : complain(d, NO_MEMORY);
 	free(h);
 	if (!opened)
 		return;

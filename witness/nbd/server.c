@@ -62,13 +62,13 @@ static void *serve_client(void *client)
 	struct client *c = client;
 
 	dialogue_run(&c->dialogue);
-	if (c->dialogue.complaint != NULL && !c->cut)
+	if (c->dialogue.complaint != nullptr && !c->cut)
 		c->server->config->report(c->channel.peer, c->dialogue.complaint);
 	channel_finish(&c->channel);
 	forget(c);
 	channel_close(&c->channel);
 	free(c);
-	return NULL;
+	return nullptr;
 }
 
 /* ---- closing connections ---- */
@@ -94,7 +94,7 @@ static void cut_overdue(struct server *s)
 	(void)snprintf(silent, sizeof(silent), "closed: no handshake within %u s",
 		       (s->config->patience_ms + 999) / 1000);
 	(void)pthread_mutex_lock(&s->lock);
-	for (struct client *c = s->newest; c != NULL; c = c->older) {
+	for (struct client *c = s->newest; c != nullptr; c = c->older) {
 		uint64_t due_ms = c->dialogue.due_ms;
 
 		if (!c->cut && due_ms != 0 && due_ms <= now_ms)
@@ -107,18 +107,18 @@ static void cut_overdue(struct server *s)
  * connections that never speak could keep a node out.  returns: whether one was closed. */
 static bool make_room(struct server *s, uint32_t limit)
 {
-	struct client *oldest = NULL;
+	struct client *oldest = nullptr;
 	uint32_t waiting = 0;
 	bool crowded;
 
 	(void)pthread_mutex_lock(&s->lock);
-	for (struct client *c = s->newest; c != NULL; c = c->older) {
+	for (struct client *c = s->newest; c != nullptr; c = c->older) {
 		if (c->cut || c->dialogue.phase == DIALOGUE_ADMITTED)
 			continue;
 		oldest = c;
 		waiting++;
 	}
-	crowded = oldest != NULL && waiting >= limit;
+	crowded = oldest != nullptr && waiting >= limit;
 	if (crowded)
 		cut(oldest, "closed: too many connections have not finished their handshake");
 	(void)pthread_mutex_unlock(&s->lock);
@@ -131,7 +131,7 @@ static uint32_t count_ending(struct server *s)
 	uint32_t ending = 0;
 
 	(void)pthread_mutex_lock(&s->lock);
-	for (struct client *c = s->newest; c != NULL; c = c->older)
+	for (struct client *c = s->newest; c != nullptr; c = c->older)
 		ending += c->cut;
 	(void)pthread_mutex_unlock(&s->lock);
 	return ending;
@@ -139,7 +139,7 @@ static uint32_t count_ending(struct server *s)
 
 /* ---- new connections ---- */
 
-/* returns: NULL if a thread has taken over a copy of the channel, or else what is lacking. */
+/* returns: nullptr if a thread has taken over a copy of the channel, or else what is lacking. */
 static const char *start_client(struct server *s, const struct channel *channel)
 {
 	struct client *c;
@@ -148,7 +148,7 @@ static const char *start_client(struct server *s, const struct channel *channel)
 	if (s->count >= s->config->threads_max)
 		return "refused: the witness has no room for more connections";
 	c = calloc(1, sizeof(*c));
-	if (c == NULL)
+	if (c == nullptr)
 		return "refused: the witness is out of memory";
 	c->server = s;
 	c->channel = *channel;
@@ -157,7 +157,7 @@ static const char *start_client(struct server *s, const struct channel *channel)
 	c->dialogue.patience_ms = s->config->patience_ms;
 	remember(c);
 	if (pthread_create(&thread, &s->thread, serve_client, c) == 0)
-		return NULL;
+		return nullptr;
 	forget(c);
 	free(c);
 	return "refused: the witness cannot start a thread: raise its limits on memory and tasks";
@@ -165,7 +165,7 @@ static const char *start_client(struct server *s, const struct channel *channel)
 
 static void accept_client(struct server *s, int listener)
 {
-	int fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC);
+	int fd = accept4(listener, nullptr, nullptr, SOCK_CLOEXEC);
 	struct channel channel;
 	const char *lack;
 
@@ -187,11 +187,11 @@ static void accept_client(struct server *s, int listener)
 	if (make_room(s, s->config->waiting_max) && count_ending(s) > s->config->waiting_max)
 		clock_sleep_ms(SERVER_RETRY_MS);
 	lack = start_client(s, &channel);
-	if (lack != NULL && make_room(s, 1)) {
+	if (lack != nullptr && make_room(s, 1)) {
 		clock_sleep_ms(SERVER_RETRY_MS);
 		lack = start_client(s, &channel);
 	}
-	if (lack != NULL) {
+	if (lack != nullptr) {
 		s->config->report(channel.peer, lack);
 		channel_close(&channel);
 	}

@@ -13,7 +13,7 @@ enum { SERVER_LISTENERS_MAX = 64, SERVER_STACK_SIZE = 256 * 1024 };
 struct server_config {
 	int listener[SERVER_LISTENERS_MAX];
 	uint32_t listener_count;
-	const struct channel_login *login; /* NULL: no TLS */
+	const struct channel_login *login; /* nullptr: no TLS */
 	const struct dialogue_exports *exports;
 	uint32_t patience_ms; /* see struct dialogue */
 	/* Of the connections that are not admitted. Beyond that, the oldest of them is closed. */
@@ -26,6 +26,6 @@ struct server_config {
 };
 
 /* Serve until the process ends. The calling thread never waits for a client or an export. */
-_Noreturn void server_run(const struct server_config *config);
+[[noreturn]] void server_run(const struct server_config *config);
 
 #endif

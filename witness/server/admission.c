@@ -28,7 +28,7 @@ struct connection {
 	bool doubted;	     /* at the last tick, the keys did not allow the session */
 	bool closed;
 };
-_Static_assert((int)CHANNEL_PEER_SIZE <= SESSION_PEER_SIZE, "a session names its client");
+static_assert((int)CHANNEL_PEER_SIZE <= SESSION_PEER_SIZE, "a session names its client");
 
 static pthread_mutex_t gate_mutex = PTHREAD_MUTEX_INITIALIZER;
 static struct connection *gate_admitted;
@@ -51,10 +51,10 @@ static bool admission_open(const struct channel *channel, const char *name,
 {
 	struct connection *c = calloc(1, sizeof(*c));
 
-	if (c == NULL)
+	if (c == nullptr)
 		return false;
 	c->channel = channel;
-	c->opened_s = time(NULL);
+	c->opened_s = time(nullptr);
 	session_init(&c->session, channel->peer, name);
 	c->session.fd = channel->fd;
 	if (admit(c)) {
@@ -75,7 +75,7 @@ static void admission_close(void *connection)
 {
 	struct connection *c = connection;
 
-	if (c->session.cluster != NULL) {
+	if (c->session.cluster != nullptr) {
 		struct connection **at = &gate_admitted;
 
 		(void)pthread_mutex_lock(&gate_mutex);
@@ -108,7 +108,7 @@ const struct dialogue_exports admission_exports = { admission_open, admission_cl
 void admission_print_sessions(FILE *file)
 {
 	(void)pthread_mutex_lock(&gate_mutex);
-	for (struct connection *c = gate_admitted; c != NULL; c = c->next) {
+	for (struct connection *c = gate_admitted; c != nullptr; c = c->next) {
 		uint64_t last_ms = c->session.last_ms;
 		uint64_t idle_ms = clock_now_ms() - last_ms;
 		bool lapsed = rest_vote_has_lapsed(c->session.lapse_ms, idle_ms);
@@ -146,7 +146,7 @@ static void check_key(struct connection *c, uint32_t generation)
 
 static void *watch(void *unused)
 {
-	struct keyring_health health, logged = { 0 };
+	struct keyring_health health, logged = {};
 
 	for (;; clock_sleep_ms(GATE_TICK_MS)) {
 		keyring_health(&health);
@@ -156,7 +156,7 @@ static void *watch(void *unused)
 			log_line(LOG_WARNING, "%s", health.warning);
 		logged = health;
 		(void)pthread_mutex_lock(&gate_mutex);
-		for (struct connection *c = gate_admitted; c != NULL; c = c->next) {
+		for (struct connection *c = gate_admitted; c != nullptr; c = c->next) {
 			if (!c->closed && c->generation != health.generation)
 				check_key(c, health.generation);
 		}
@@ -169,5 +169,5 @@ int admission_start(void)
 {
 	pthread_t thread;
 
-	return pthread_create(&thread, NULL, watch, NULL);
+	return pthread_create(&thread, nullptr, watch, nullptr);
 }

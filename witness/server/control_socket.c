@@ -70,7 +70,7 @@ static void fill(struct control_socket *s)
 	*s = (struct control_socket){ .connections_open = clusters.connections,
 				      .connections_max = clusters.connections_max,
 				      .clusters_max = clusters.disks_max,
-				      .overloaded = overloaded != NULL,
+				      .overloaded = overloaded != nullptr,
 				      .refusals = refusals_total(),
 				      .storage_state = storage_watch_judge(&journal),
 				      .disks_in_memory = clusters_in_memory(unsaved),
@@ -83,7 +83,7 @@ static void fill(struct control_socket *s)
 				      .certificate_expiry_s = (uint64_t)keys.certificate_expiry_s };
 	(void)snprintf(s->error, sizeof(s->error), "%s", keys.problem);
 	(void)snprintf(s->warning, sizeof(s->warning), "%s", keys.warning);
-	if (overloaded != NULL)
+	if (overloaded != nullptr)
 		(void)snprintf(s->warning, sizeof(s->warning), "new clusters are refused: %s",
 			       overloaded);
 	if (clusters_lack_room())
@@ -100,11 +100,11 @@ static void fill(struct control_socket *s)
 static void answer(int fd)
 {
 	struct control_socket s;
-	char *text = NULL;
+	char *text = nullptr;
 	size_t size = 0;
 	FILE *f = open_memstream(&text, &size);
 
-	if (f == NULL)
+	if (f == nullptr)
 		return;
 	fill(&s);
 #define PRINT_NUMBER(name, metric, about) (void)fprintf(f, #name "=%" PRIu64 "\n", s.name);
@@ -127,7 +127,7 @@ static void answer(int fd)
 static void *answer_forever(void *unused)
 {
 	for (;;) {
-		int fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC);
+		int fd = accept4(listener, nullptr, nullptr, SOCK_CLOEXEC);
 
 		if (fd < 0) {
 			clock_sleep_ms(ANSWER_WAIT_MS); /* out of file descriptors */
@@ -158,7 +158,7 @@ int control_socket_start_answering(void)
 {
 	pthread_t thread;
 
-	return listener < 0 ? 0 : pthread_create(&thread, NULL, answer_forever, NULL);
+	return listener < 0 ? 0 : pthread_create(&thread, nullptr, answer_forever, nullptr);
 }
 
 /* ---- a command ---- */
@@ -166,7 +166,7 @@ int control_socket_start_answering(void)
 /* These two return whether the line is of their kind. */
 static bool read_key(struct control_socket *s, const char *line)
 {
-	struct control_socket_key k = { 0 };
+	struct control_socket_key k = {};
 	unsigned int use;
 
 	if (sscanf(line, "key=%u %63s %128[^\n]", &use, k.cluster, k.name) < 2)
@@ -179,7 +179,7 @@ static bool read_key(struct control_socket *s, const char *line)
 
 static bool read_refusal(struct control_socket *s, const char *line)
 {
-	struct refusal r = { 0 };
+	struct refusal r = {};
 
 	if (sscanf(line, "refusal=%" SCNu64 " %" SCNu64 " %511[^\n]", &r.count, &r.age_ms,
 		   r.text) != 3)
@@ -188,12 +188,12 @@ static bool read_refusal(struct control_socket *s, const char *line)
 		s->refusal[s->refusal_count++] = r;
 	return true;
 }
-_Static_assert(NAME_SIZE > 63 && KEYFILE_NAME_SIZE > 128 && REFUSAL_TEXT_SIZE > 511,
-	       "the field widths above");
+static_assert(NAME_SIZE > 63 && KEYFILE_NAME_SIZE > 128 && REFUSAL_TEXT_SIZE > 511,
+	      "the field widths above");
 
 static void read_line(struct control_socket *s, const char *line)
 {
-	struct control_socket_connection c = { 0 };
+	struct control_socket_connection c = {};
 	char name[128];
 
 #define READ_NUMBER(name, metric, about) sscanf(line, #name "=%" SCNu64, &s->name) == 1 ||
@@ -211,8 +211,8 @@ static void read_line(struct control_socket *s, const char *line)
 		   exportname_parse(name, &c.name) && s->count < SESSIONS_MAX)
 		s->connection[s->count++] = c;
 }
-_Static_assert(SERVICE_TEXT_SIZE > 511 && SESSION_PEER_SIZE > 63 && SESSION_KEY_NAME_SIZE > 127,
-	       "the field widths in read_line()");
+static_assert(SERVICE_TEXT_SIZE > 511 && SESSION_PEER_SIZE > 63 && SESSION_KEY_NAME_SIZE > 127,
+	      "the field widths in read_line()");
 
 /* returns: 0, or an errno. EAGAIN: no complete answer came in time. */
 static int ask_socket(int dir, uint32_t wait_ms, struct control_socket *s)
@@ -223,11 +223,11 @@ static int ask_socket(int dir, uint32_t wait_ms, struct control_socket *s)
 	char line[2 * SERVICE_TEXT_SIZE];
 	int error = EAGAIN;
 
-	if (f == NULL)
+	if (f == nullptr)
 		return errno;
 	if (!set_timeouts(fd, wait_ms) || connect(fd, (const struct sockaddr *)&a, sizeof(a)) != 0)
 		error = errno;
-	while (error == EAGAIN && fgets(line, sizeof(line), f) != NULL) {
+	while (error == EAGAIN && fgets(line, sizeof(line), f) != nullptr) {
 		read_line(s, line);
 		error = strcmp(line, "end\n") == 0 ? 0 : EAGAIN;
 	}
@@ -288,7 +288,7 @@ uint32_t control_socket_count_nodes(const struct control_socket *s, const char *
 		const struct control_socket_connection *c = &s->connection[i];
 
 		if (strcmp(c->name.cluster, cluster) != 0 ||
-		    (except_key != NULL && strcmp(c->key_name, except_key) == 0))
+		    (except_key != nullptr && strcmp(c->key_name, except_key) == 0))
 			continue;
 		count += c->name.node_id != last_id;
 		last_id = c->name.node_id;

@@ -106,7 +106,7 @@ static inline bool service_knows_nodes(const struct control_socket *s)
 	return s->state != SERVICE_SILENT && s->state != SERVICE_NO_SOCKET;
 }
 
-/* in: except_key, do not count connections with the key of this name; may be NULL.
+/* in: except_key, do not count connections with the key of this name; may be nullptr.
  * returns: how many different nodes of this cluster are connected. */
 uint32_t control_socket_count_nodes(const struct control_socket *s, const char *cluster,
 				    const char *except_key);

@@ -3,8 +3,6 @@
 #ifndef WITNESS_SERVER_KEEPALIVE_H
 #define WITNESS_SERVER_KEEPALIVE_H
 
-#include <stdbool.h>
-
 enum keepalive {
 	KEEPALIVE_USUAL = 0,
 	KEEPALIVE_RARE, /* for a node that may rest: the usual rest passes without a probe */

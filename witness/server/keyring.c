@@ -65,13 +65,13 @@ bool keyring_has_certificates(const char *path)
 	       access(join(path, "server-cert.pem", file), F_OK) == 0;
 }
 
-/* in: file, NULL for any file; key, NULL for any key. */
+/* in: file, nullptr for any file; key, nullptr for any key. */
 static const struct entry *find(const struct entry *e, const char *file,
 				const struct keyfile_key *key)
 {
-	for (; e != NULL; e = e->next) {
-		if ((file == NULL || strcmp(e->file, file) == 0) &&
-		    (key != NULL ? memcmp(&e->key, key, sizeof(*key)) == 0 : e->key.size != 0))
+	for (; e != nullptr; e = e->next) {
+		if ((file == nullptr || strcmp(e->file, file) == 0) &&
+		    (key != nullptr ? memcmp(&e->key, key, sizeof(*key)) == 0 : e->key.size != 0))
 			break;
 	}
 	return e;
@@ -84,7 +84,7 @@ static void add_entry(const struct keyfile_key *key, void *file)
 	struct entry *e = malloc(sizeof(*e));
 
 	/* A missing entry could open a disk to the shared keys. */
-	if (e == NULL)
+	if (e == nullptr)
 		abort();
 	*e = (struct entry){ .next = ring.entries, .key = *key };
 	(void)snprintf(e->file, sizeof(e->file), "%.95s", (const char *)file);
@@ -123,9 +123,9 @@ static void read_file(char *file, const struct entry *before)
 		SAY(ring.problem, "%s", why);
 	/* The file of one cluster must not keep the witness from serving the others. */
 	ring.unusable |= strcmp(file, KEYRING_SHARED) == 0 &&
-			 find(ring.entries, file, NULL) == NULL;
-	for (; (before = find(before, file, NULL)) != NULL; before = before->next) {
-		if (find(ring.entries, file, &before->key) == NULL)
+			 find(ring.entries, file, nullptr) == nullptr;
+	for (; (before = find(before, file, nullptr)) != nullptr; before = before->next) {
+		if (find(ring.entries, file, &before->key) == nullptr)
 			add_entry(&before->key, file);
 	}
 }
@@ -135,9 +135,9 @@ static void warn_if_deleted(const struct entry *old)
 {
 	bool was_own = old->key.size != 0 && fnmatch(KEYRING_PREFIX "*.psk", old->file, 0) == 0;
 
-	if (!was_own || find(ring.entries, old->file, &no_key) != NULL)
+	if (!was_own || find(ring.entries, old->file, &no_key) != nullptr)
 		return;
-	if (find(ring.entries, KEYRING_SHARED, NULL) != NULL)
+	if (find(ring.entries, KEYRING_SHARED, nullptr) != nullptr)
 		log_line(LOG_WARNING,
 			 "%s was deleted, so the shared key now opens that cluster's disk; to lock "
 			 "it, run qarb-witness revoke",
@@ -149,10 +149,10 @@ static void read_keys(struct dirent **names, int count)
 	struct entry *before = ring.entries;
 
 	/* Backwards, so that a cluster's key is still found as such if keys.psk has it too. */
-	ring.entries = NULL;
+	ring.entries = nullptr;
 	while (count-- > 0)
 		read_file(names[count]->d_name, before);
-	while (before != NULL) {
+	while (before != nullptr) {
 		struct entry *next = before->next;
 
 		warn_if_deleted(before);
@@ -197,13 +197,13 @@ int keyring_is_key_file(const struct dirent *d)
 
 static void refresh(void)
 {
-	struct dirent **names = NULL;
+	struct dirent **names = nullptr;
 	int count = scandir(ring.path, &names, keyring_is_key_file, alphasort);
 	uint64_t stamp = 1; /* changes with the names, contents and permissions of the files */
 	char path[PATH_MAX];
 
 	for (int i = 0; i < count; i++) {
-		struct stat st = { 0 };
+		struct stat st = {};
 
 		(void)stat(join(ring.path, names[i]->d_name, path), &st);
 		stamp = (stamp * 1000003 + st.st_ino) * 1000003 + (uint64_t)st.st_size;
@@ -238,9 +238,9 @@ bool keyring_open(const char *path)
 	ring.first_stamp = ring.stamp;
 	if (ring.unusable)
 		log_error("%s", ring.problem);
-	else if (!ring.certificates && ring.entries == NULL)
+	else if (!ring.certificates && ring.entries == nullptr)
 		log_error("%s holds no keys or certificates", path);
-	return !ring.unusable && (ring.certificates || ring.entries != NULL);
+	return !ring.unusable && (ring.certificates || ring.entries != nullptr);
 }
 
 bool keyring_is_watched(int dir)
@@ -254,7 +254,7 @@ bool keyring_is_watched(int dir)
 
 bool keyring_uses_psk(void)
 {
-	return ring.path != NULL && !ring.certificates;
+	return ring.path != nullptr && !ring.certificates;
 }
 
 bool keyring_find(const char *name, struct keyfile_key *key)
@@ -263,9 +263,10 @@ bool keyring_find(const char *name, struct keyfile_key *key)
 
 	(void)pthread_mutex_lock(&keyring_mutex);
 	refresh();
-	for (e = ring.entries; e != NULL && (e->key.size == 0 || strcmp(e->key.name, name) != 0);)
+	for (e = ring.entries;
+	     e != nullptr && (e->key.size == 0 || strcmp(e->key.name, name) != 0);)
 		e = e->next;
-	*key = e != NULL ? e->key : no_key;
+	*key = e != nullptr ? e->key : no_key;
 	(void)pthread_mutex_unlock(&keyring_mutex);
 	return key->size != 0;
 }
@@ -274,18 +275,18 @@ static bool has(const char *cluster, const char *ending, const struct keyfile_ke
 {
 	char file[KEYRING_FILE_SIZE];
 
-	return find(ring.entries, keyring_file(cluster, ending, file), key) != NULL;
+	return find(ring.entries, keyring_file(cluster, ending, file), key) != nullptr;
 }
 
 static void judge(const struct keyfile_key *key, const char *cluster, char *why)
 {
-	const struct entry *e = key->size != 0 ? find(ring.entries, NULL, key) : NULL;
+	const struct entry *e = key->size != 0 ? find(ring.entries, nullptr, key) : nullptr;
 
-	if (e != NULL && (has(cluster, "psk", key) || has(cluster, "old", key)))
+	if (e != nullptr && (has(cluster, "psk", key) || has(cluster, "old", key)))
 		return;
-	if (e == NULL && key->size != 0) {
+	if (e == nullptr && key->size != 0) {
 		SAY(why, "key '%s' was revoked", key->name);
-	} else if (e != NULL && strcmp(e->file, KEYRING_SHARED) != 0) {
+	} else if (e != nullptr && strcmp(e->file, KEYRING_SHARED) != 0) {
 		const char *owner = e->file + strlen(KEYRING_PREFIX);
 
 		SAY(why,
@@ -293,7 +294,7 @@ static void judge(const struct keyfile_key *key, const char *cluster, char *why)
 		    key->name, (int)(strrchr(owner, '.') - owner), owner, cluster);
 	} else if (has(cluster, "psk", &no_key) && !has(cluster, "shared", &no_key)) {
 		SAY(why,
-		    has(cluster, "psk", NULL)
+		    has(cluster, "psk", nullptr)
 			    ? "cluster %s has its own key, so the shared key does not open its disk"
 			    : "cluster %s has no valid key: it was revoked, or its file is broken",
 		    cluster);
@@ -328,13 +329,13 @@ static bool describe(const struct entry *e, struct control_socket_key *k)
 		return e->key.size != 0 || strcmp(ending, ".shared") == 0;
 	}
 	k->use = e->key.size != 0 ? KEY_OWN : KEY_REVOKED;
-	return e->key.size != 0 || find(ring.entries, e->file, NULL) == NULL;
+	return e->key.size != 0 || find(ring.entries, e->file, nullptr) == nullptr;
 }
 
 void keyring_print(FILE *file)
 {
 	(void)pthread_mutex_lock(&keyring_mutex);
-	for (const struct entry *e = ring.entries; e != NULL; e = e->next) {
+	for (const struct entry *e = ring.entries; e != nullptr; e = e->next) {
 		struct control_socket_key k;
 
 		if (!describe(e, &k))
@@ -348,10 +349,10 @@ void keyring_print(FILE *file)
 
 void keyring_health(struct keyring_health *h)
 {
-	int64_t left_s = ring.served.time_s - (int64_t)time(NULL);
+	int64_t left_s = ring.served.time_s - (int64_t)time(nullptr);
 
 	(void)pthread_mutex_lock(&keyring_mutex);
-	if (ring.path != NULL)
+	if (ring.path != nullptr)
 		refresh();
 	*h = (struct keyring_health){ .certificate_expiry_s = ring.served.time_s,
 				      .generation = ring.generation };

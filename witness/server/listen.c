@@ -39,12 +39,12 @@ static bool set_socket_options(int fd)
 	       keepalive_set(fd, KEEPALIVE_USUAL);
 }
 
-/* in: address, NULL for all addresses. returns: the socket. */
+/* in: address, nullptr for all addresses. returns: the socket. */
 static int listen_on(const char *address, uint32_t port)
 {
 	const struct addrinfo hints = { .ai_flags = AI_PASSIVE | AI_NUMERICHOST | AI_NUMERICSERV,
 					.ai_socktype = SOCK_STREAM };
-	const char *host = address != NULL ? address : "::";
+	const char *host = address != nullptr ? address : "::";
 	struct addrinfo *a;
 	char service[16];
 	int fd;
@@ -53,14 +53,14 @@ static int listen_on(const char *address, uint32_t port)
 	if (getaddrinfo(host, service, &hints, &a) != 0)
 		COMMAND_FAIL(COMMAND_FAILED, "--listen=%s: must be an IP address", host);
 	fd = socket(a->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
-	if (fd < 0 && address == NULL && errno == EAFNOSUPPORT)
+	if (fd < 0 && address == nullptr && errno == EAFNOSUPPORT)
 		fd = listen_on("0.0.0.0", port); /* this machine has no IPv6 */
 	else if (fd < 0 || !set_socket_options(fd) ||
 		 (a->ai_family == AF_INET6 &&
-		  !set_option(fd, IPPROTO_IPV6, IPV6_V6ONLY, address != NULL)) ||
+		  !set_option(fd, IPPROTO_IPV6, IPV6_V6ONLY, address != nullptr)) ||
 		 bind(fd, a->ai_addr, a->ai_addrlen) != 0 || listen(fd, LISTEN_BACKLOG) != 0)
 		COMMAND_FAIL(COMMAND_FAILED, "port %u of %s: %s", port,
-			     address != NULL ? address : "all addresses", strerror(errno));
+			     address != nullptr ? address : "all addresses", strerror(errno));
 	freeaddrinfo(a);
 	return fd;
 }
@@ -70,9 +70,9 @@ static bool take_sockets(struct server_config *server)
 {
 	const char *pid = getenv("LISTEN_PID");
 	const char *given = getenv("LISTEN_FDS");
-	long count = given != NULL ? strtol(given, NULL, 10) : 0;
+	long count = given != nullptr ? strtol(given, nullptr, 10) : 0;
 
-	if (pid == NULL || strtol(pid, NULL, 10) != getpid())
+	if (pid == nullptr || strtol(pid, nullptr, 10) != getpid())
 		return false;
 	if (count < 1 || count > SERVER_LISTENERS_MAX)
 		COMMAND_FAIL(COMMAND_FAILED, "LISTEN_FDS: must be from 1 to %d",
@@ -92,13 +92,12 @@ static bool take_sockets(struct server_config *server)
 
 void listen_all(const struct witness_options *c, struct server_config *server)
 {
-	_Static_assert((int)WITNESS_LISTEN_MAX <= SERVER_LISTENERS_MAX,
-		       "each address has a socket");
+	static_assert((int)WITNESS_LISTEN_MAX <= SERVER_LISTENERS_MAX, "each address has a socket");
 
 	if (take_sockets(server))
 		return;
 	if (c->listen.count == 0)
-		server->listener[server->listener_count++] = listen_on(NULL, (uint32_t)c->port);
+		server->listener[server->listener_count++] = listen_on(nullptr, (uint32_t)c->port);
 	for (uint32_t i = 0; i < c->listen.count; i++)
 		server->listener[server->listener_count++] = listen_on(c->listen.value[i],
 								       (uint32_t)c->port);

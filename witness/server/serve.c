@@ -64,7 +64,7 @@ static void check_state(const struct witness_options *c, int dir)
 	command_warn("--state=%s: %s", c->state, flaw.text);
 }
 
-/* returns: NULL without TLS. */
+/* returns: nullptr without TLS. */
 static const struct channel_login *prepare_login(const struct witness_options *c, int dir)
 {
 	const struct channel_login *login;
@@ -75,7 +75,7 @@ static const struct channel_login *prepare_login(const struct witness_options *c
 		command_warn(
 			"--tls=off: anyone who can reach port %u can read and write every disk",
 			(uint32_t)c->port);
-		return NULL;
+		return nullptr;
 	}
 	(void)snprintf(shared, sizeof(shared), "%s/" KEYRING_SHARED, c->keys);
 	if (c->own_keys && !keyring_has_certificates(c->keys) && access(shared, F_OK) != 0 &&
@@ -85,7 +85,7 @@ static const struct channel_login *prepare_login(const struct witness_options *c
 		command_exit(COMMAND_FAILED);
 	login = keyring_uses_psk() ? channel_login_by_key(keyring_find, why)
 				   : channel_login_by_certificate(c->keys, why);
-	if (login == NULL)
+	if (login == nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "%s", why);
 	return login;
 }
@@ -187,10 +187,10 @@ static int start_threads(void)
 	(void)sigaddset(&signals, SIGINT);
 	(void)sigaddset(&signals, SIGHUP);
 	(void)sigaddset(&signals, SIGQUIT);
-	(void)pthread_sigmask(SIG_BLOCK, &signals, NULL);
+	(void)pthread_sigmask(SIG_BLOCK, &signals, nullptr);
 	use_small_stacks();
 	use_one_heap();
-	error = pthread_create(&thread, NULL, wait_for_stop, &signals);
+	error = pthread_create(&thread, nullptr, wait_for_stop, &signals);
 	if (error == 0)
 		error = clusters_start();
 	if (error == 0)

@@ -40,7 +40,8 @@ static pthread_mutex_t create_lock = PTHREAD_MUTEX_INITIALIZER;
 /* ---- opening and closing sessions ---- */
 
 /* returns: false, for the caller to return. */
-__attribute__((format(printf, 2, 3))) static bool refuse(struct session *s, const char *format, ...)
+[[gnu::format(printf, 2, 3)]]
+static bool refuse(struct session *s, const char *format, ...)
 {
 	va_list ap;
 
@@ -81,7 +82,7 @@ static bool admit_init(struct session *s)
 	const char *overloaded = clusters_overloaded();
 	bool first = !statedir_has(clusters.dir, s->name.cluster);
 
-	if (first && overloaded != NULL)
+	if (first && overloaded != nullptr)
 		return refuse(s, "refused: the witness is overloaded and takes no new cluster: %s",
 			      overloaded);
 	if (first &&
@@ -104,7 +105,7 @@ static int load_disk(struct store *store)
 {
 	int error = store_load(store);
 
-	if (store->unused != NULL)
+	if (store->unused != nullptr)
 		log_rarely(LOG_ERR, "cluster %s: the file %s.disk is not used: %s", store->name,
 			   store->name, store->unused);
 	return error;
@@ -113,7 +114,7 @@ static int load_disk(struct store *store)
 /* in: the cluster's lock is held, here and in check_file(). */
 static void end_all(struct cluster *c, const struct session *except)
 {
-	for (struct session *s = c->first; s != NULL; s = s->next)
+	for (struct session *s = c->first; s != nullptr; s = s->next)
 		s->ended = s->ended || s != except;
 	while (c->store.busy != 0)
 		store_wait(&c->store, WAIT_MS);
@@ -130,8 +131,8 @@ static void check_file(struct cluster *c)
 		"cluster %s: the file %s.disk was removed or replaced: the disk is no longer used",
 		store->name, store->name);
 	do
-		end_all(c, NULL);
-	while (c->first != NULL && !c->first->ended);
+		end_all(c, nullptr);
+	while (c->first != nullptr && !c->first->ended);
 	(void)load_disk(store);
 }
 
@@ -156,10 +157,10 @@ static bool join_cluster(struct session *s)
 	s->next = s->cluster->first;
 	s->cluster->first = s;
 	s->cluster->votes_stale = true;
-	if (store->disk.image == NULL) {
+	if (store->disk.image == nullptr) {
 		error = load_disk(store);
 		if (error == 0)
-			votes_read(store->disk.image, store->uuid, &s->cluster->votes, NULL);
+			votes_read(store->disk.image, store->uuid, &s->cluster->votes, nullptr);
 	}
 	if (is_storage_failure(error) && s->name.role == EXPORT_RENEW)
 		return true;
@@ -168,7 +169,7 @@ static bool join_cluster(struct session *s)
 	if (error != 0)
 		return refuse(s, "refused: the witness cannot read this disk: %s", strerror(error));
 	/* qarbctl sees an empty disk instead, so that it can create a new one. */
-	if (s->name.role == EXPORT_NODE && store->unused != NULL)
+	if (s->name.role == EXPORT_NODE && store->unused != nullptr)
 		return refuse_unused(s, store->unused);
 	return true;
 }
@@ -201,12 +202,12 @@ bool session_open(struct session *s)
 	if ((s->name.role == EXPORT_NODE && !admit_node(s)) || (init && !admit_init(s)))
 		return false;
 	s->cluster = clusters_get(s->name.cluster, s->name.role == EXPORT_NODE, &why);
-	if (s->cluster == NULL)
+	if (s->cluster == nullptr)
 		return refuse(s, "refused: %s", why);
 	(void)pthread_mutex_lock(&s->cluster->store.lock);
 	good = join_cluster(s);
 	(void)pthread_mutex_unlock(&s->cluster->store.lock);
-	if (good && init && (s->new_image = statedir_image_make()) == NULL)
+	if (good && init && (s->new_image = statedir_image_make()) == nullptr)
 		good = refuse(s, "refused: the witness is out of memory");
 	if (!good)
 		session_close(s);
@@ -225,7 +226,7 @@ void session_close(struct session *s)
 	(void)pthread_cond_broadcast(&c->store.changed);
 	(void)pthread_mutex_unlock(&c->store.lock);
 	clusters_put(c);
-	s->cluster = NULL;
+	s->cluster = nullptr;
 	statedir_image_free(s->new_image);
 	statedir_image_free(s->mirror);
 }
@@ -250,16 +251,16 @@ static void set_keepalive(struct session *s, enum keepalive how)
 	s->keepalive = how;
 }
 
-/* returns: the session in which another start of this node still sends blocks, or NULL. */
+/* returns: the session in which another start of this node still sends blocks, or nullptr. */
 static struct session *find_sender(const struct session *s)
 {
-	for (struct session *other = s->cluster->first; other != NULL; other = other->next) {
+	for (struct session *other = s->cluster->first; other != nullptr; other = other->next) {
 		if (is_same_node(s, other) && other->name.start != s->name.start && !other->ended &&
 		    other->wrote &&
 		    clock_now_ms() < other->last_ms + other->sending_ms + other->rest_ms)
 			return other;
 	}
-	return NULL;
+	return nullptr;
 }
 
 static void end_as_duplicate(struct session *s, const struct session *owner)
@@ -279,7 +280,7 @@ static void end_as_duplicate(struct session *s, const struct session *owner)
  * would use up the cluster's share. So the newest one goes on with the wait, and the others end. */
 static void take_over_wait(struct session *s)
 {
-	for (struct session *older = s->next; older != NULL; older = older->next) {
+	for (struct session *older = s->next; older != nullptr; older = older->next) {
 		if (is_same_node(s, older) && older->name.start == s->name.start && older->waits &&
 		    !older->ended) {
 			s->sender_start = older->sender_start;
@@ -299,7 +300,7 @@ static void wait_for_sender(struct session *s)
 	s->sender_start = s->name.start;
 	take_over_wait(s);
 	s->waits = true;
-	while (!is_over(s) && (sender = find_sender(s)) != NULL) {
+	while (!is_over(s) && (sender = find_sender(s)) != nullptr) {
 		if (sender->name.start != s->sender_start) {
 			s->sender_start = sender->name.start;
 			s->sender_requests = sender->requests;
@@ -322,7 +323,7 @@ static bool end_others(struct session *s)
 	bool older = false;
 	bool writing = false;
 
-	for (struct session *other = s->cluster->first; other != NULL; other = other->next) {
+	for (struct session *other = s->cluster->first; other != nullptr; other = other->next) {
 		older = older || other == s;
 		if (!is_same_node(s, other) || (!older && !other->begun))
 			continue;
@@ -358,12 +359,12 @@ static int prepare_request(struct session *s, bool header_only)
 		check_file(s->cluster);
 	if (!is_over(s) && !s->begun && !header_only)
 		begin(s);
-	return is_over(s) || s->cluster->store.disk.image == NULL ? ESHUTDOWN : 0;
+	return is_over(s) || s->cluster->store.disk.image == nullptr ? ESHUTDOWN : 0;
 }
 
 static bool is_valid_request(const struct session *s, uint32_t size, uint64_t offset)
 {
-	return s->cluster != NULL && offset <= HEADWIRE_DISK_SIZE &&
+	return s->cluster != nullptr && offset <= HEADWIRE_DISK_SIZE &&
 	       size <= HEADWIRE_DISK_SIZE - offset;
 }
 
@@ -396,7 +397,7 @@ int session_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset
 
 	if (!is_valid_request(s, size, offset))
 		return EINVAL;
-	if (s->new_image != NULL) {
+	if (s->new_image != nullptr) {
 		memcpy(out, s->new_image + offset, size);
 		return 0;
 	}
@@ -477,7 +478,7 @@ static int make_disk(struct session *s)
 	if (error != 0)
 		return report_storage_error(s, error);
 	end_all(s->cluster, s);
-	s->new_image = NULL;
+	s->new_image = nullptr;
 	s->cluster->votes_stale = true;
 	log_info("cluster %s: new quorum disk created by %s", store->name, s->peer);
 	return 0;
@@ -497,14 +498,14 @@ static int renew_disk(struct session *s)
 	if (is_over(s))
 		return ESHUTDOWN;
 	verdict = write_check_renewal(s->new_image,
-				      store->disk.image != NULL ? store->disk.image : no_disk);
+				      store->disk.image != nullptr ? store->disk.image : no_disk);
 	if (verdict != WRITE_ACCEPTED)
 		return refuse_write(s, verdict);
 	if (!clusters_have_room(s->cluster))
 		return report_storage_error(s, EDQUOT);
 	store_keep_in_memory(store, s->new_image);
-	end_all(s->cluster, NULL);
-	s->new_image = NULL;
+	end_all(s->cluster, nullptr);
+	s->new_image = nullptr;
 	s->cluster->votes_stale = true;
 	log_line(LOG_NOTICE, "cluster %s: the nodes have renewed its disk, from %s", store->name,
 		 s->peer);
@@ -535,7 +536,7 @@ int session_write(struct session *s, const uint8_t *data, uint32_t size, uint64_
 
 	if (!is_valid_request(s, size, offset))
 		return EINVAL;
-	if (s->new_image != NULL)
+	if (s->new_image != nullptr)
 		return write_new_image(s, data, size, offset);
 	(void)pthread_mutex_lock(&s->cluster->store.lock);
 	error = prepare_request(s, false);

@@ -30,7 +30,7 @@ struct session {
 	int fd;			 /* its socket, if the caller sets it before session_open() */
 	char who[NAME_SIZE + SESSION_PEER_SIZE + 32]; /* cluster, node and address, for the log */
 
-	struct cluster *cluster; /* NULL: refused, so all its requests fail */
+	struct cluster *cluster; /* nullptr: refused, so all its requests fail */
 	/* NBD cannot say why an export is refused. So the description of the export does. */
 	char refusal[SESSION_REFUSAL_SIZE];
 	struct session *next;	  /* an older session of the same cluster */

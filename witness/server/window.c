@@ -13,8 +13,8 @@
 
 uint64_t window_export_size(const struct session *s)
 {
-	return s->cluster != NULL && s->name.role == EXPORT_NODE ? WINDOWWIRE_END
-								 : HEADWIRE_DISK_SIZE;
+	return s->cluster != nullptr && s->name.role == EXPORT_NODE ? WINDOWWIRE_END
+								    : HEADWIRE_DISK_SIZE;
 }
 
 /* The client then connects again, and both ends begin with a new mirror. */
@@ -34,9 +34,9 @@ static int window_begin(struct session *s, struct window_range r, uint32_t size)
 		return window_break(s, "a request is out of order");
 	if (!windowwire_valid(r) || size < WINDOWWIRE_LENGTH_SIZE)
 		return window_break(s, "a request is malformed");
-	if (s->mirror == NULL)
+	if (s->mirror == nullptr)
 		s->mirror = statedir_image_make();
-	return s->mirror != NULL ? 0 : window_break(s, "the witness is out of memory");
+	return s->mirror != nullptr ? 0 : window_break(s, "the witness is out of memory");
 }
 
 static uint8_t window_storage(const struct session *s)
@@ -57,7 +57,7 @@ int window_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset)
 	if (error != 0)
 		return error;
 	now = malloc(r.size + DELTA_SIZE_MAX(r.size));
-	error = now != NULL ? session_read(s, now, r.size, r.offset) : ENOMEM;
+	error = now != nullptr ? session_read(s, now, r.size, r.offset) : ENOMEM;
 	if (error == 0) {
 		uint8_t *delta = now + r.size;
 		size_t length = delta_encode(s->mirror + r.offset, now, r.size, delta);

@@ -58,21 +58,21 @@ static struct cluster *find_or_add(const char *name, bool is_node, const char **
 {
 	struct cluster *c = list;
 
-	while (c != NULL && strcmp(c->store.name, name) != 0)
+	while (c != nullptr && strcmp(c->store.name, name) != 0)
 		c = c->next;
 	*why = "the witness has no room for more connections";
-	if (clusters.connections >= clusters.connections_max || (c == NULL && is_crowded())) {
+	if (clusters.connections >= clusters.connections_max || (c == nullptr && is_crowded())) {
 		if (is_node)
 			no_room_until_ms = clock_now_ms() + NO_ROOM_MS;
-		return NULL;
+		return nullptr;
 	}
 	*why = "this cluster has too many connections";
-	if (c != NULL)
-		return c->connections < SESSIONS_OF_CLUSTER_MAX ? c : NULL;
+	if (c != nullptr)
+		return c->connections < SESSIONS_OF_CLUSTER_MAX ? c : nullptr;
 	*why = "the witness is out of memory";
 	c = calloc(1, sizeof(*c));
-	if (c == NULL)
-		return NULL;
+	if (c == nullptr)
+		return nullptr;
 	store_init(&c->store, clusters.dir, name);
 	c->next = list;
 	list = c;
@@ -85,7 +85,7 @@ struct cluster *clusters_get(const char *name, bool is_node, const char **why)
 
 	(void)pthread_mutex_lock(&list_lock);
 	c = find_or_add(name, is_node, why);
-	if (c != NULL) {
+	if (c != nullptr) {
 		c->connections++;
 		clusters.connections++;
 	}
@@ -111,7 +111,7 @@ uint32_t clusters_in_memory(char name[NAME_SIZE])
 	uint32_t count = 0;
 
 	(void)pthread_mutex_lock(&list_lock);
-	for (const struct cluster *c = list; c != NULL; c = c->next) {
+	for (const struct cluster *c = list; c != nullptr; c = c->next) {
 		if (c->store.in_memory && count++ == 0)
 			memcpy(name, c->store.name, NAME_SIZE);
 	}
@@ -134,7 +134,7 @@ static void drop_half_saved(struct cluster *c, int error)
 {
 	log_error("cluster %s: its disk was only partly saved, and is read again: %s",
 		  c->store.name, strerror(error));
-	for (struct session *s = c->first; s != NULL; s = s->next)
+	for (struct session *s = c->first; s != nullptr; s = s->next)
 		s->ended = true;
 	(void)store_load(&c->store);
 }
@@ -168,7 +168,7 @@ static void save_heartbeats(bool stopping)
 {
 	struct cluster *first = list;
 
-	for (struct cluster *c = first; c != NULL; c = c->next) {
+	for (struct cluster *c = first; c != nullptr; c = c->next) {
 		/* A cluster whose disk is being created or loaded can wait for the next pass. */
 		if ((stopping ? pthread_mutex_lock : pthread_mutex_trylock)(&c->store.lock) != 0)
 			continue;
@@ -177,7 +177,7 @@ static void save_heartbeats(bool stopping)
 		store_save_begin(&c->store, stopping);
 		(void)pthread_mutex_unlock(&c->store.lock);
 	}
-	for (struct cluster *c = first; c != NULL; c = c->next) {
+	for (struct cluster *c = first; c != nullptr; c = c->next) {
 		int error;
 
 		if (c->store.saving == 0)
@@ -196,8 +196,8 @@ static bool refresh_votes(struct cluster *c)
 	struct votes before = c->votes;
 
 	c->votes_stale = false;
-	votes_read(c->store.disk.image, c->store.uuid, &c->votes, NULL);
-	for (struct session *s = c->first; s != NULL; s = s->next)
+	votes_read(c->store.disk.image, c->store.uuid, &c->votes, nullptr);
+	for (struct session *s = c->first; s != nullptr; s = s->next)
 		s->has_vote = members_contain(&c->votes.holders, s->name.node_id);
 	return !members_same(&before.holders, &c->votes.holders) ||
 	       (before.holders.count != 0 && !ring_same(&before.ring, &c->votes.ring));
@@ -206,13 +206,13 @@ static bool refresh_votes(struct cluster *c)
 /* This is not done with the write itself, so that no failover waits for the log. */
 static void log_votes(void)
 {
-	for (struct cluster *c = list; c != NULL; c = c->next) {
+	for (struct cluster *c = list; c != nullptr; c = c->next) {
 		char text[VOTES_TEXT_SIZE];
 		bool changed;
 
 		if (pthread_mutex_trylock(&c->store.lock) != 0)
 			continue;
-		changed = c->votes_stale && c->store.disk.image != NULL && refresh_votes(c);
+		changed = c->votes_stale && c->store.disk.image != nullptr && refresh_votes(c);
 		if (changed)
 			(void)votes_text(&c->votes, text);
 		(void)pthread_mutex_unlock(&c->store.lock);
@@ -244,7 +244,7 @@ static void tidy_up(void)
 {
 	bool written = false;
 
-	for (struct cluster *c = list, *next; c != NULL; c = next) {
+	for (struct cluster *c = list, *next; c != nullptr; c = next) {
 		struct store *s = &c->store;
 		bool removed = false;
 		bool write_out;
@@ -278,7 +278,7 @@ void clusters_stop(void)
 	clusters.stopping = true;
 	(void)pthread_mutex_lock(&pass_lock);
 	save_heartbeats(true);
-	for (struct cluster *c = list; c != NULL; c = c->next) {
+	for (struct cluster *c = list; c != nullptr; c = c->next) {
 		(void)pthread_mutex_lock(&c->store.lock);
 		clusters_save(c);
 		store_write_back(&c->store);
@@ -317,7 +317,7 @@ const char *overload_between(const struct overload_sample *a, const struct overl
 		return "it uses more than half of the processor time";
 	if (flush_us > half_us && flush_us > (b->flushes - a->flushes) * slow_flush_us)
 		return "its storage is busy, and a flush takes more than 400 ms";
-	return NULL;
+	return nullptr;
 }
 
 static void check_overload(struct overload_sample *before)
@@ -326,10 +326,10 @@ static void check_overload(struct overload_sample *before)
 	const char *why = overload_between(before, &now);
 
 	*before = now;
-	if (why != NULL && why != overload)
+	if (why != nullptr && why != overload)
 		log_line(LOG_WARNING, "the witness is overloaded and takes no new cluster: %s",
 			 why);
-	else if (why == NULL && overload != NULL)
+	else if (why == nullptr && overload != nullptr)
 		log_info("the witness is no longer overloaded");
 	overload = why;
 }
@@ -363,5 +363,5 @@ int clusters_start(void)
 	(void)getrlimit(RLIMIT_NOFILE, &files);
 	clusters.connections_max = (uint32_t)min_u64(SESSIONS_MAX, files.rlim_cur / 4);
 	clusters.start_ms = clock_now_ms();
-	return pthread_create(&thread, NULL, run, NULL);
+	return pthread_create(&thread, nullptr, run, nullptr);
 }

@@ -41,7 +41,7 @@ int clusters_start(void);
 void clusters_stop(void);
 
 /* Count one more connection of a cluster. Its disk may not be loaded yet.
- * out: why, a constant text. returns: NULL if there is no room. */
+ * out: why, a constant text. returns: nullptr if there is no room. */
 struct cluster *clusters_get(const char *name, bool is_node, const char **why);
 void clusters_put(struct cluster *c);
 
@@ -56,7 +56,7 @@ uint32_t clusters_in_memory(char name[NAME_SIZE]);
 uint32_t clusters_pairs_max(void);
 /* Has a node just been turned away because the connections were used up? */
 bool clusters_lack_room(void);
-/* returns: why no new cluster is accepted, or NULL. */
+/* returns: why no new cluster is accepted, or nullptr. */
 const char *clusters_overloaded(void);
 
 /* Counters of the service at one moment. */
@@ -67,7 +67,7 @@ struct overload_sample {
 	uint64_t flush_us;
 };
 
-/* returns: what was overloaded between two samples, or NULL. */
+/* returns: what was overloaded between two samples, or nullptr. */
 const char *overload_between(const struct overload_sample *a, const struct overload_sample *b);
 
 #endif

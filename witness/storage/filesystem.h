@@ -3,8 +3,6 @@
 #ifndef WITNESS_STORAGE_FILESYSTEM_H
 #define WITNESS_STORAGE_FILESYSTEM_H
 
-#include <stdbool.h>
-
 struct filesystem_flaw {
 	bool refused; /* otherwise it is worth a warning */
 	char text[256];

@@ -79,13 +79,13 @@ static struct {
 
 /* ---- the records in memory ---- */
 
-/* returns: the link that points to the slot's record, or to NULL. */
+/* returns: the link that points to the slot's record, or to nullptr. */
 static struct journal_record **find(const char *cluster, uint32_t slot_index)
 {
 	uint32_t hash = crc32c_sum(cluster, strlen(cluster)) + slot_index;
 	struct journal_record **at = &journal.bucket[hash % BUCKETS];
 
-	while (*at != NULL &&
+	while (*at != nullptr &&
 	       ((*at)->slot_index != slot_index || strcmp((*at)->cluster, cluster) != 0))
 		at = &(*at)->next;
 	return at;
@@ -95,7 +95,7 @@ static void drop(struct journal_record **at)
 {
 	struct journal_record *r = *at;
 
-	if (r != NULL)
+	if (r != nullptr)
 		*at = r->next;
 	free(r);
 }
@@ -114,8 +114,8 @@ static struct journal_record *make_record(const char *cluster, uint32_t slot_ind
 {
 	struct journal_record *r = malloc(sizeof(*r) + size);
 
-	if (r == NULL)
-		return NULL;
+	if (r == nullptr)
+		return nullptr;
 	(void)snprintf(r->cluster, sizeof(r->cluster), "%s", cluster);
 	r->slot_index = (uint8_t)slot_index;
 	r->size = size;
@@ -130,7 +130,7 @@ uint32_t journal_get(const char *cluster, uint32_t slot_index, uint8_t *data, ui
 
 	(void)pthread_mutex_lock(&journal.lock);
 	r = *find(cluster, slot_index);
-	size = r != NULL && r->size <= most ? r->size : 0;
+	size = r != nullptr && r->size <= most ? r->size : 0;
 	if (size != 0)
 		memcpy(data, r->data, size);
 	(void)pthread_mutex_unlock(&journal.lock);
@@ -178,7 +178,7 @@ static int take_records(const uint8_t *at, size_t length)
 			break;
 		memcpy(cluster, at + RECORD_HEAD, at[0]);
 		r = make_record(cluster, at[1], at + head, size);
-		if (r == NULL)
+		if (r == nullptr)
 			return ENOMEM;
 		keep(r);
 		at += head + size;
@@ -191,7 +191,7 @@ static int take_records(const uint8_t *at, size_t length)
 static void drop_records(bool all)
 {
 	for (uint32_t i = 0; i < BUCKETS; i++) {
-		for (struct journal_record **at = &journal.bucket[i]; *at != NULL;) {
+		for (struct journal_record **at = &journal.bucket[i]; *at != nullptr;) {
 			if (all || !statedir_has(journal.dir, (*at)->cluster))
 				drop(at);
 			else
@@ -256,7 +256,7 @@ int journal_read_file(const char *name, uint8_t **file, size_t *size)
 		*size = (size_t)st.st_size;
 		*file = malloc(*size + BATCH_HEAD);
 		errno = EIO;
-		error = *file != NULL && read(fd, *file, *size) == (ssize_t)*size ? 0 : errno;
+		error = *file != nullptr && read(fd, *file, *size) == (ssize_t)*size ? 0 : errno;
 	}
 	/* After a crash of the service, the last batch may be visible but not durable yet. */
 	if (error == 0 && fdatasync(fd) != 0)
@@ -267,8 +267,8 @@ int journal_read_file(const char *name, uint8_t **file, size_t *size)
 
 int journal_open(int dir)
 {
-	uint8_t *file[JOURNAL_FILES] = { NULL };
-	size_t size[JOURNAL_FILES] = { 0 };
+	uint8_t *file[JOURNAL_FILES] = { nullptr };
+	size_t size[JOURNAL_FILES] = {};
 	int error = 0;
 
 	journal.dir = dir;
@@ -279,7 +279,8 @@ int journal_open(int dir)
 			error = find_generation(i, file[i], size[i]);
 	}
 	/* A missing file may have been the newer one. */
-	if (error == 0 && file[0] != NULL && file[1] != NULL && journal.generation.number != 0)
+	if (error == 0 && file[0] != nullptr && file[1] != nullptr &&
+	    journal.generation.number != 0)
 		error = take_batches(file[journal.current], size[journal.current]);
 	for (uint32_t i = 0; i < JOURNAL_FILES; i++)
 		free(file[i]);
@@ -299,12 +300,12 @@ int journal_abandoned(void)
 
 /* ---- writing ---- */
 
-/* in: out, NULL to measure only. returns: the end of the record. */
+/* in: out, nullptr to measure only. returns: the end of the record. */
 static size_t put_record(uint8_t *out, size_t at, const struct journal_record *r)
 {
 	size_t length = strlen(r->cluster);
 
-	if (out != NULL) {
+	if (out != nullptr) {
 		out[at] = (uint8_t)length;
 		out[at + 1] = r->slot_index;
 		bytes_store_u32(out + at + 2, r->size);
@@ -320,10 +321,10 @@ static size_t put_records(uint8_t *out, const struct journal_write *writes, bool
 	size_t at = 0;
 
 	for (uint32_t i = 0; i < BUCKETS && all; i++) {
-		for (const struct journal_record *r = journal.bucket[i]; r != NULL; r = r->next)
+		for (const struct journal_record *r = journal.bucket[i]; r != nullptr; r = r->next)
 			at = put_record(out, at, r);
 	}
-	for (; writes != NULL; writes = writes->next)
+	for (; writes != nullptr; writes = writes->next)
 		at = put_record(out, at, writes->record);
 	return at;
 }
@@ -337,13 +338,13 @@ static int write_batch(int fd, size_t offset, const struct journal_write *writes
 	int error;
 
 	(void)pthread_mutex_lock(&journal.lock);
-	length = put_records(NULL, writes, offset == 0);
+	length = put_records(nullptr, writes, offset == 0);
 	batch = calloc(1, batch_size(length));
-	if (batch != NULL)
+	if (batch != nullptr)
 		(void)put_records(batch + BATCH_HEAD, writes, offset == 0);
 	journal.stats.bytes += batch_size(length);
 	(void)pthread_mutex_unlock(&journal.lock);
-	if (batch == NULL)
+	if (batch == nullptr)
 		return ENOMEM;
 	memcpy(batch, BATCH_MAGIC, 8);
 	bytes_store_u32(batch + 8, JOURNAL_VERSION);
@@ -461,7 +462,7 @@ static void flush(void)
 		(void)pthread_mutex_lock(&journal.lock);
 	}
 	writes = journal.queue;
-	journal.queue = NULL;
+	journal.queue = nullptr;
 	journal.writing_since_us = clock_now_us();
 	(void)pthread_mutex_unlock(&journal.lock);
 	error = write_durably(writes);
@@ -473,9 +474,9 @@ static void flush(void)
 	journal.commit_ms = clock_now_ms() + COMMIT_MS;
 	/* On slow storage a node sends its next block as soon as it has the reply. Without a pause
 	 * it would just miss the next flush each time, and always wait for two. */
-	if (journal.queue != NULL || (writes != NULL && writes->next != NULL))
+	if (journal.queue != nullptr || (writes != nullptr && writes->next != nullptr))
 		journal.gather_until_ms = clock_now_ms() + max_u64(GATHER_MS, took_us / 8000);
-	for (; writes != NULL; writes = writes->next) {
+	for (; writes != nullptr; writes = writes->next) {
 		if (error == 0)
 			keep(writes->record);
 		else
@@ -491,7 +492,7 @@ void journal_submit(struct journal_write *w, const char *cluster, uint32_t slot_
 		    const uint8_t *data, uint32_t size)
 {
 	w->record = make_record(cluster, slot_index, data, size);
-	w->done = w->record == NULL;
+	w->done = w->record == nullptr;
 	w->error = ENOMEM;
 	if (w->done)
 		return;

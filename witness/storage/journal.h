@@ -7,7 +7,6 @@
 #ifndef WITNESS_STORAGE_JOURNAL_H
 #define WITNESS_STORAGE_JOURNAL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -85,18 +85,18 @@ bool statedir_is_blocked(int dir, char why[STATEDIR_BLOCK_SIZE])
 uint8_t *statedir_image_make(void)
 {
 	/* Pages that stay zero take no memory, and a cluster uses few of the 64 slots. */
-	void *p = mmap(NULL, HEADWIRE_DISK_SIZE, PROT_READ | PROT_WRITE,
+	void *p = mmap(nullptr, HEADWIRE_DISK_SIZE, PROT_READ | PROT_WRITE,
 		       MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
 
 	if (p == MAP_FAILED)
-		return NULL;
+		return nullptr;
 	(void)madvise(p, HEADWIRE_DISK_SIZE, MADV_NOHUGEPAGE);
 	return p;
 }
 
 void statedir_image_free(uint8_t *image)
 {
-	if (image != NULL)
+	if (image != nullptr)
 		(void)munmap(image, HEADWIRE_DISK_SIZE);
 }
 
@@ -186,10 +186,10 @@ int statedir_load(int dir, const char *cluster, struct statedir_disk *d, const c
 	bool same = false;
 	int error = 0;
 
-	*why = NULL;
+	*why = nullptr;
 	d->fd = -1;
 	d->image = statedir_image_make();
-	if (d->image == NULL)
+	if (d->image == nullptr)
 		return ENOMEM;
 	d->fd = openat(dir, name_of(cluster, DISK).text, O_RDWR | O_CLOEXEC | O_NOFOLLOW);
 	if (d->fd < 0 && errno == ENOENT)
@@ -216,7 +216,7 @@ void statedir_unload(struct statedir_disk *d)
 		(void)close(d->fd);
 	statedir_image_free(d->image);
 	d->fd = -1;
-	d->image = NULL;
+	d->image = nullptr;
 }
 
 bool statedir_is_linked(const struct statedir_disk *d)
@@ -273,7 +273,7 @@ static bool is_disk(const char *file, struct file_name *cluster)
 {
 	const char *ending = strrchr(file, '.');
 
-	if (ending == NULL || strcmp(ending, DISK) != 0 || ending - file >= NAME_SIZE)
+	if (ending == nullptr || strcmp(ending, DISK) != 0 || ending - file >= NAME_SIZE)
 		return false;
 	(void)snprintf(cluster->text, sizeof(cluster->text), "%.*s", (int)(ending - file), file);
 	return exportname_cluster_allowed(cluster->text);
@@ -284,13 +284,13 @@ static int find_disks(DIR *list, struct file_name **names, size_t *count)
 {
 	const struct dirent *entry;
 
-	for (errno = 0; (entry = readdir(list)) != NULL; errno = 0) {
+	for (errno = 0; (entry = readdir(list)) != nullptr; errno = 0) {
 		struct file_name cluster, *more;
 
 		if (!is_disk(entry->d_name, &cluster))
 			continue;
 		more = reallocarray(*names, *count + 1, sizeof(*more));
-		if (more == NULL)
+		if (more == nullptr)
 			return ENOMEM;
 		more[(*count)++] = cluster;
 		*names = more;
@@ -306,12 +306,12 @@ static int compare_names(const void *a, const void *b)
 int statedir_walk(int dir, statedir_see *see, void *context)
 {
 	int fd = openat(dir, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	DIR *list = fd >= 0 ? fdopendir(fd) : NULL;
-	struct file_name *names = NULL;
+	DIR *list = fd >= 0 ? fdopendir(fd) : nullptr;
+	struct file_name *names = nullptr;
 	size_t count = 0;
-	int error = list != NULL ? find_disks(list, &names, &count) : errno;
+	int error = list != nullptr ? find_disks(list, &names, &count) : errno;
 
-	if (list != NULL)
+	if (list != nullptr)
 		(void)closedir(list);
 	else if (fd >= 0)
 		(void)close(fd);
@@ -323,9 +323,8 @@ int statedir_walk(int dir, statedir_see *see, void *context)
 	return error;
 }
 
-static void count_disk(void *count, const char *cluster)
+static void count_disk(void *count, const char *)
 {
-	(void)cluster;
 	++*(uint32_t *)count;
 }
 

@@ -43,7 +43,7 @@ int statedir_unblock(int dir);
 /* out: why, if the directory is blocked. */
 bool statedir_is_blocked(int dir, char why[STATEDIR_BLOCK_SIZE]);
 
-/* out: d, with an image; why, the reason if the open file must not be used as a disk, or NULL.
+/* out: d, with an image; why, the reason if the open file must not be used as a disk, or nullptr.
  * returns: ENOMEM or a read error; nothing is left open then. */
 int statedir_load(int dir, const char *cluster, struct statedir_disk *d, const char **why);
 void statedir_unload(struct statedir_disk *d);
@@ -82,7 +82,7 @@ bool statedir_save_progress(int dir, const char *cluster, const uint64_t sequenc
  * out: sequence, of each slot; 0 if nothing was recorded. */
 void statedir_read_progress(int dir, const char *cluster, uint64_t sequence[NODES_MAX]);
 
-/* returns: HEADWIRE_DISK_SIZE zeroed bytes, or NULL. Free them with statedir_image_free(). */
+/* returns: HEADWIRE_DISK_SIZE zeroed bytes, or nullptr. Free them with statedir_image_free(). */
 uint8_t *statedir_image_make(void);
 void statedir_image_free(uint8_t *image);
 

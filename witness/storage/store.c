@@ -130,7 +130,7 @@ static void begin_disk(struct store *s)
 		memcpy(s->uuid, h.facts.uuid, UUID_SIZE);
 }
 
-/* returns: why the disk must not be used, or NULL. */
+/* returns: why the disk must not be used, or nullptr. */
 static const char *replay_all(struct store *s, uint64_t *seen)
 {
 	for (uint32_t i = 0; i < NODES_MAX && !bytes_all_zero(s->uuid, UUID_SIZE); i++) {
@@ -143,7 +143,7 @@ static const char *replay_all(struct store *s, uint64_t *seen)
 	if (write_check_rolled_back(s->disk.image, seen))
 		return "it holds older blocks than this witness has acknowledged, for example from "
 		       "a backup; " STATEDIR_REMEDY;
-	return NULL;
+	return nullptr;
 }
 
 int store_load(struct store *s)
@@ -158,9 +158,9 @@ int store_load(struct store *s)
 	statedir_read_progress(s->dir, s->name, seen);
 	error = statedir_load(s->dir, s->name, &s->disk, &s->unused);
 	begin_disk(s);
-	if (s->disk.fd >= 0 && s->unused == NULL)
+	if (s->disk.fd >= 0 && s->unused == nullptr)
 		s->unused = replay_all(s, seen);
-	if (s->unused != NULL) {
+	if (s->unused != nullptr) {
 		(void)close(s->disk.fd);
 		s->disk.fd = -1;
 		memset(s->disk.image, 0, HEADWIRE_DISK_SIZE);
@@ -176,7 +176,7 @@ static void take_disk(struct store *s, int fd, uint8_t *image)
 		statedir_unload(&s->disk);
 	s->disk = (struct statedir_disk){ fd, image };
 	s->in_memory = fd < 0;
-	s->unused = NULL;
+	s->unused = nullptr;
 	begin_disk(s);
 }
 

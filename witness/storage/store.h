@@ -28,7 +28,7 @@ struct store {
 	int dir;
 	char name[NAME_SIZE];
 	struct statedir_disk disk; /* without an image until it is loaded */
-	const char *unused;	   /* why its file is not used as a disk, or NULL */
+	const char *unused;	   /* why its file is not used as a disk, or nullptr */
 	/* It is a renewed disk, and no file or record has a part of it. Any thread may read this.
 	 */
 	atomic_bool in_memory;

@@ -9,9 +9,9 @@
 void votes_read(const uint8_t *disk, const uint8_t uuid[UUID_SIZE], struct votes *v,
 		struct slot_map *map)
 {
-	struct agreed_state value = { 0 };
-	struct proposal_id newest = { 0 };
-	uint64_t host_life[NODES_MAX] = { 0 };
+	struct agreed_state value = {};
+	struct proposal_id newest = {};
+	uint64_t host_life[NODES_MAX] = {};
 	uint64_t casting = 0;
 	struct slot s;
 
@@ -34,7 +34,7 @@ void votes_read(const uint8_t *disk, const uint8_t uuid[UUID_SIZE], struct votes
 		if (host_life[i] == 0 || host_life[i] == value.grant.host_life[i])
 			(void)members_add(holds ? &v->holders : &v->pending, value.map.node_id[i]);
 	}
-	if (map != NULL)
+	if (map != nullptr)
 		*map = value.map;
 }
 

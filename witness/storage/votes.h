@@ -17,7 +17,7 @@ struct votes {
 };
 
 /* in: disk, HEADWIRE_DISK_SIZE bytes; uuid, its own.
- * out: map, the node of each slot, or empty before the first value; may be NULL. */
+ * out: map, the node of each slot, or empty before the first value; may be nullptr. */
 void votes_read(const uint8_t *disk, const uint8_t uuid[UUID_SIZE], struct votes *v,
 		struct slot_map *map);
 

@@ -91,7 +91,7 @@ static void *log_forever(void *unused)
 int storage_watch_start(void)
 {
 	pthread_t thread;
-	int error = pthread_create(&thread, NULL, test_forever, NULL);
+	int error = pthread_create(&thread, nullptr, test_forever, nullptr);
 
-	return error != 0 ? error : pthread_create(&thread, NULL, log_forever, NULL);
+	return error != 0 ? error : pthread_create(&thread, nullptr, log_forever, nullptr);
 }

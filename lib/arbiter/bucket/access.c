@@ -17,9 +17,8 @@ static struct bucket bucket;
 static bool in_use, overwrites;
 static uint32_t failures; /* in the present transfer, or for one object of a write */
 
-static bool may_try_again(void *context)
+static bool may_try_again(void *)
 {
-	(void)context;
 	return store_may_try_again(&bucket.store, ++failures);
 }
 
@@ -66,9 +65,8 @@ static enum rc bucket_access_open(struct access *io, const char *path, enum acce
 	return RC_OK;
 }
 
-static void bucket_access_close(struct access *io)
+static void bucket_access_close(struct access *)
 {
-	(void)io;
 	store_close(&bucket.store);
 	in_use = false;
 }
@@ -85,11 +83,10 @@ static enum rc write_part(struct transfer t)
 	return rc;
 }
 
-static enum rc bucket_access_transfer(const struct access *io, struct transfer t, bool writing)
+static enum rc bucket_access_transfer(const struct access *, struct transfer t, bool writing)
 {
 	enum rc rc = RC_OK;
 
-	(void)io;
 	failures = 0;
 	/* For a write of many objects, this learns all ETags side by side. */
 	if (writing && overwrites && t.size > BUCKETWIRE_PAIR_SIZE)
@@ -111,9 +108,9 @@ static const char *bucket_key_text(const struct arbiter_config *a, enum access_f
 	char path[STOREKEY_PATH_SIZE];
 	struct bucket_address address;
 
-	if (bucketaddr_parse(a->device, &address) != NULL ||
+	if (bucketaddr_parse(a->device, &address) != nullptr ||
 	    !storekey_find(STOREKEY_DIR, address.bucket, endings[file], path))
-		return NULL;
+		return nullptr;
 	return (*load)(path);
 }
 
@@ -122,7 +119,7 @@ static bool bucket_key_path(const char *device, enum access_file file, const cha
 {
 	struct bucket_address a;
 
-	if (bucketaddr_parse(device, &a) != NULL)
+	if (bucketaddr_parse(device, &a) != nullptr)
 		return false;
 	(void)snprintf(path, ACCESS_PATH_SIZE, "%s/%s.%s", dir, a.bucket, endings[file]);
 	return true;

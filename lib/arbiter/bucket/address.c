@@ -12,7 +12,7 @@ static enum address_fault bucket_parse(const char *text, const char *cluster, st
 
 	a->is_secret = !bucketaddr_may_show(text);
 	a->why = bucketaddr_parse(text, &b);
-	if (a->why != NULL)
+	if (a->why != nullptr)
 		return ADDRESS_INVALID;
 	if (b.host[0] != 0)
 		(void)snprintf(a->host[a->host_count++], sizeof(a->host[0]), "%s", b.host);

@@ -10,8 +10,8 @@
 
 enum { PAIR = BUCKETWIRE_PAIR_SIZE, OBJECT_NAME_SIZE = 16 };
 enum { LOST_BYTE = 0xff }; /* fills the blocks that a command cannot read */
-_Static_assert((int)PAIR == (int)HEADWIRE_SLOT_OFFSET, "the header is as large as a slot");
-_Static_assert((int)BUCKETWIRE_SIZE_MAX < (int)STOREREPLY_BODY_SIZE, "an object fits a reply");
+static_assert((int)PAIR == (int)HEADWIRE_SLOT_OFFSET, "the header is as large as a slot");
+static_assert((int)BUCKETWIRE_SIZE_MAX < (int)STOREREPLY_BODY_SIZE, "an object fits a reply");
 
 static const char *name_of(uint32_t index, char name[OBJECT_NAME_SIZE])
 {
@@ -64,7 +64,7 @@ static bool get_once(struct bucket *b, uint32_t first, uint32_t count)
 
 	for (uint32_t i = 0; i < count; i++)
 		if (e[i].state == BUCKET_UNKNOWN)
-			(void)store_begin(&b->store, i, name_of(first + i, name), NULL);
+			(void)store_begin(&b->store, i, name_of(first + i, name), nullptr);
 	store_finish(&b->store, b->must_end, b->context);
 	for (uint32_t i = 0; i < count; i++)
 		if (e[i].state == BUCKET_UNKNOWN && !take_answer(b, e + i, &b->store.http.call[i]))
@@ -338,9 +338,9 @@ enum rc bucket_write(struct bucket *b, struct transfer t)
 
 const char *bucket_history(const struct bucket *b)
 {
-	if (b->put_history != NULL)
+	if (b->put_history != nullptr)
 		return b->put_history;
-	return b->get_history != NULL ? b->get_history : "";
+	return b->get_history != nullptr ? b->get_history : "";
 }
 
 /* MinIO creates a missing object in spite of If-Match, so only a second success is proof. */

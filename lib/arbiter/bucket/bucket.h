@@ -36,7 +36,7 @@ struct bucket {
 	/* Called after each attempt that has failed, with the reason in `store`. It may wait.
 	 * returns: whether to try again. */
 	bool (*again)(void *context);
-	bool (*must_end)(void *context); /* called while a request runs; may be NULL */
+	bool (*must_end)(void *context); /* called while a request runs; may be nullptr */
 	void *context;
 
 	bool is_disk;		 /* for a daemon: `uuid` is that of the only disk to accept */
@@ -53,24 +53,24 @@ struct bucket {
  * the objects are not as they must be, and no write can land any more. b->store has the reason. */
 
 /* Read the header.  out: h.  returns: also RC_PARTIAL, as headwire_choose(). */
-RC_MUST_CHECK enum rc bucket_read_header(struct bucket *b, struct disk_header *h);
+enum rc bucket_read_header(struct bucket *b, struct disk_header *h);
 
 /* For a daemon: does the bucket still have the header of its disk? Transfers go on either way. */
-RC_MUST_CHECK enum rc bucket_check_header(struct bucket *b);
+enum rc bucket_check_header(struct bucket *b);
 
 /* For a daemon, a missing or malformed object is an error. A command gets blocks that do not
  * verify instead, or zeros if the bucket has no header either. */
-RC_MUST_CHECK enum rc bucket_read(struct bucket *b, struct transfer t);
+enum rc bucket_read(struct bucket *b, struct transfer t);
 /* Read the objects without showing them, so that a write need not read them one by one. */
-RC_MUST_CHECK enum rc bucket_look(struct bucket *b, struct transfer t);
+enum rc bucket_look(struct bucket *b, struct transfer t);
 /* Write only if each object is as it was last read. */
-RC_MUST_CHECK enum rc bucket_write(struct bucket *b, struct transfer t);
+enum rc bucket_write(struct bucket *b, struct transfer t);
 
 /* B10. Older objects keep their versions, so only those count that this process has written.
  * returns: what the last answers about them announce, such as "versions", or an empty text. */
 const char *bucket_history(const struct bucket *b);
 
 /* B9. The header must have been read.  returns: RC_IO if the store ignores conditions. */
-RC_MUST_CHECK enum rc bucket_check_conditions(struct bucket *b);
+enum rc bucket_check_conditions(struct bucket *b);
 
 #endif

@@ -12,7 +12,7 @@
 #include "sys/clock.h"
 
 enum { HTTP_KEEPALIVE_S = 15, HTTP_NEW_CONNECTION_TIMES = 3 };
-_Static_assert(HTTP_WHY_SIZE >= CURL_ERROR_SIZE, "libcurl writes its errors there");
+static_assert(HTTP_WHY_SIZE >= CURL_ERROR_SIZE, "libcurl writes its errors there");
 
 /* clang-format off */
 #define CURL_FUNCTIONS(X) \
@@ -23,7 +23,7 @@ _Static_assert(HTTP_WHY_SIZE >= CURL_ERROR_SIZE, "libcurl writes its errors ther
 /* clang-format on */
 
 static struct {
-#define DECLARE(name) __typeof__(curl_##name) *(name);
+#define DECLARE(name) typeof(curl_##name) *(name);
 	CURL_FUNCTIONS(DECLARE)
 	bool loaded;
 } curl;
@@ -33,7 +33,7 @@ static bool find_function(void *library, const char *name, void *pointer)
 	void *found = dlsym(library, name);
 
 	memcpy(pointer, &found, sizeof(found));
-	return found != NULL;
+	return found != nullptr;
 }
 
 const char *http_load(void)
@@ -42,11 +42,11 @@ const char *http_load(void)
 	bool complete = true;
 
 	if (curl.loaded)
-		return NULL;
+		return nullptr;
 	library = dlopen("libcurl.so.4", RTLD_NOW);
-	if (library == NULL)
+	if (library == nullptr)
 		library = dlopen("libcurl-gnutls.so.4", RTLD_NOW);
-	if (library == NULL)
+	if (library == nullptr)
 		return "a bucket needs libcurl.so.4: install the package libcurl4 or libcurl";
 #define FIND(name) complete = complete && find_function(library, "curl_" #name, &curl.name);
 	CURL_FUNCTIONS(FIND)
@@ -55,7 +55,7 @@ const char *http_load(void)
 	if (curl.global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK)
 		return "libcurl cannot be initialised";
 	curl.loaded = true;
-	return NULL;
+	return nullptr;
 }
 
 static size_t take_header(char *data, size_t size, size_t count, void *call)
@@ -90,7 +90,7 @@ static void end_call(struct http *h, struct http_call *c)
 	curl.easy_cleanup(c->easy);
 	curl.slist_free_all(c->headers);
 	curl.slist_free_all(c->resolve);
-	c->easy = c->headers = c->resolve = NULL;
+	c->easy = c->headers = c->resolve = nullptr;
 	c->running = c->stalled = false;
 }
 
@@ -107,9 +107,9 @@ static bool append(void **list, const char *text)
 {
 	struct curl_slist *longer = curl.slist_append(*list, text);
 
-	if (longer != NULL)
+	if (longer != nullptr)
 		*list = longer;
-	return longer != NULL;
+	return longer != nullptr;
 }
 
 #define SET(option, value) (curl.easy_setopt(c->easy, CURLOPT_##option, value) == CURLE_OK)
@@ -117,7 +117,7 @@ static bool append(void **list, const char *text)
 /* The header and the body leave together, because MinIO locks the object in between. */
 static bool set_body(struct http_call *c, const struct http_request *r)
 {
-	if (r->body == NULL)
+	if (r->body == nullptr)
 		return true;
 	if (r->stall)
 		return SET(UPLOAD, 1L) && SET(INFILESIZE, (long)r->size) &&
@@ -129,16 +129,16 @@ static bool set_body(struct http_call *c, const struct http_request *r)
 /* With HTTP/1.1 each call has a connection to itself, so one that hangs delays no other. */
 static bool set_options(struct http_call *c, const struct http_request *r)
 {
-	for (const char *const *header = r->headers; *header != NULL; header++)
+	for (const char *const *header = r->headers; *header != nullptr; header++)
 		if (!append(&c->headers, *header))
 			return false;
-	if (r->resolve != NULL && !(append(&c->resolve, r->resolve) && SET(RESOLVE, c->resolve)))
+	if (r->resolve != nullptr && !(append(&c->resolve, r->resolve) && SET(RESOLVE, c->resolve)))
 		return false;
 	if (r->ca[0] != 0 && !SET(CAINFO, r->ca))
 		return false;
 	/* Not every TLS library has a directory of CAs. */
 	if (r->ca[0] != 0)
-		(void)SET(CAPATH, NULL);
+		(void)SET(CAPATH, nullptr);
 	return append(&c->headers, "Expect:") && SET(HTTPHEADER, c->headers) && SET(URL, r->url) &&
 	       SET(HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1) && SET(PROXY, "") &&
 	       SET(FOLLOWLOCATION, 0L) && SET(SSL_VERIFYPEER, 1L) && SET(SSL_VERIFYHOST, 2L) &&
@@ -156,14 +156,14 @@ void http_begin(struct http *h, struct http_call *c, const struct http_request *
 				 .stall_at = r->size / 2,
 				 .begin_ms = clock_now_ms(),
 				 .timeout_ms = r->timeout_ms };
-	if (h->multi == NULL) {
+	if (h->multi == nullptr) {
 		h->multi = curl.multi_init();
-		if (h->multi != NULL)
+		if (h->multi != nullptr)
 			(void)curl.multi_setopt(h->multi, CURLMOPT_MAXCONNECTS,
 						(long)HTTP_CALLS_MAX);
 	}
 	c->easy = curl.easy_init();
-	c->running = h->multi != NULL && c->easy != NULL && set_options(c, r) &&
+	c->running = h->multi != nullptr && c->easy != nullptr && set_options(c, r) &&
 		     curl.multi_add_handle(h->multi, c->easy) == CURLM_OK;
 	if (!c->running)
 		fail_call(h, c, FAILURE_OTHER, "libcurl cannot make the request");
@@ -241,7 +241,7 @@ static bool advance(struct http *h)
 	int count;
 
 	(void)curl.multi_perform(h->multi, &count);
-	while ((m = curl.multi_info_read(h->multi, &count)) != NULL) {
+	while ((m = curl.multi_info_read(h->multi, &count)) != nullptr) {
 		struct http_call *c = h->call;
 
 		while (c->easy != m->easy_handle)
@@ -258,9 +258,9 @@ static bool advance(struct http *h)
 
 bool http_work(struct http *h, uint32_t wait_ms)
 {
-	if (h->multi == NULL || !advance(h))
+	if (h->multi == nullptr || !advance(h))
 		return false;
-	if (curl.multi_poll(h->multi, NULL, 0, (int)wait_ms, NULL) != CURLM_OK)
+	if (curl.multi_poll(h->multi, nullptr, 0, (int)wait_ms, nullptr) != CURLM_OK)
 		clock_sleep_ms(wait_ms);
 	return advance(h);
 }
@@ -274,11 +274,11 @@ void http_release(struct http_call *c)
 
 void http_close(struct http *h)
 {
-	if (h->multi == NULL)
+	if (h->multi == nullptr)
 		return;
 	for (struct http_call *c = h->call; c < h->call + HTTP_CALLS_MAX; c++)
 		if (c->running)
 			fail_call(h, c, FAILURE_NO_ANSWER, "the request was given up");
 	(void)curl.multi_cleanup(h->multi);
-	h->multi = NULL;
+	h->multi = nullptr;
 }

@@ -13,10 +13,10 @@ enum { HTTP_CALLS_MAX = 16, HTTP_WHY_SIZE = 256 };
 
 struct http_request {
 	const char *url;
-	const char *const *headers; /* "name: value"; the list ends with NULL */
-	const char *resolve;	    /* HOST:PORT:ADDRESS,..., or NULL */
+	const char *const *headers; /* "name: value"; the list ends with nullptr */
+	const char *resolve;	    /* HOST:PORT:ADDRESS,..., or nullptr */
 	const char *ca;		    /* a file, or empty for the CAs of the system */
-	const uint8_t *body;	    /* NULL for a GET; must stay valid until the call has ended */
+	const uint8_t *body; /* nullptr for a GET; must stay valid until the call has ended */
 	size_t size;
 	uint32_t timeout_ms; /* a new connection gets three times as long, for its handshakes */
 	bool stall;	     /* send only half of the body until http_release() */
@@ -45,7 +45,7 @@ struct http {
 	struct http_call call[HTTP_CALLS_MAX];
 };
 
-/* returns: NULL, or why libcurl cannot be used. */
+/* returns: nullptr, or why libcurl cannot be used. */
 const char *http_load(void);
 
 /* in: c, one of h->call that is not running. If it cannot begin, it has ended on return. */

@@ -34,7 +34,7 @@ void sigv4_date(int64_t time_s, char date[SIGV4_DATE_SIZE])
 	time_t t = (time_t)time_s;
 	struct tm tm;
 
-	if (gmtime_r(&t, &tm) == NULL ||
+	if (gmtime_r(&t, &tm) == nullptr ||
 	    strftime(date, SIGV4_DATE_SIZE, "%Y%m%dT%H%M%SZ", &tm) == 0)
 		date[0] = 0;
 }
@@ -69,7 +69,7 @@ static bool hash_request(const struct sigv4_request *r, const char *names,
 static bool chain(const char *secret, const char *const *steps, size_t count,
 		  char hex[SIGV4_HASH_SIZE])
 {
-	uint8_t digest[DIGEST_SIZE] = { 0 };
+	uint8_t digest[DIGEST_SIZE] = {};
 	char key[TEXT_SIZE];
 	size_t size = (size_t)snprintf(key, sizeof(key), "AWS4%s", secret);
 	bool good = size < sizeof(key);

@@ -4,7 +4,6 @@
 #ifndef QARB_ARBITER_BUCKET_SIGV4_H
 #define QARB_ARBITER_BUCKET_SIGV4_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -50,7 +50,7 @@ static const char *note_on_proxy(void)
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		const char *value = getenv(names[i]);
 
-		if (value != NULL && value[0] != 0)
+		if (value != nullptr && value[0] != 0)
 			return "; a proxy is set, but qarb needs a direct way to the store";
 	}
 	return "";
@@ -60,13 +60,13 @@ bool store_open(struct store *s, const char *address)
 {
 	const char *why = bucketaddr_parse(address, &s->address);
 
-	if (why != NULL || s->address.prefix[0] == 0)
+	if (why != nullptr || s->address.prefix[0] == 0)
 		return store_fail(s, FAILURE_OTHER, "%s",
-				  why != NULL ? why : "the prefix is missing");
+				  why != nullptr ? why : "the prefix is missing");
 	bucketaddr_place(&s->address, &s->place);
 	s->timeout_ms = STORE_TIMEOUT_MS;
 	why = http_load();
-	return why == NULL || store_fail(s, FAILURE_NO_LIBCURL, "%s", why);
+	return why == nullptr || store_fail(s, FAILURE_NO_LIBCURL, "%s", why);
 }
 
 bool store_open_here(struct store *s, const char *address, const char *dir)
@@ -106,7 +106,7 @@ void store_resolve(const struct store *s, struct store_hosts *hosts)
 
 	(void)snprintf(name, sizeof(name), "%s", s->place.host + (s->place.host[0] == '['));
 	name[strcspn(name, "]")] = 0;
-	error = getaddrinfo(name, NULL, &hints, &list);
+	error = getaddrinfo(name, nullptr, &hints, &list);
 	if (error == 0 || MUTANT(a_failed_lookup_forgets_the_addresses))
 		hosts->count = 0;
 	if (error != 0) {
@@ -114,9 +114,9 @@ void store_resolve(const struct store *s, struct store_hosts *hosts)
 			       gai_strerror(error));
 		return;
 	}
-	for (const struct addrinfo *a = list; a != NULL && hosts->count < STORE_ADDRESSES_MAX;
+	for (const struct addrinfo *a = list; a != nullptr && hosts->count < STORE_ADDRESSES_MAX;
 	     a = a->ai_next)
-		if (getnameinfo(a->ai_addr, a->ai_addrlen, number, sizeof(number), NULL, 0,
+		if (getnameinfo(a->ai_addr, a->ai_addrlen, number, sizeof(number), nullptr, 0,
 				NI_NUMERICHOST) == 0)
 			(void)snprintf(hosts->address[hosts->count++], sizeof(hosts->address[0]),
 				       a->ai_family == AF_INET6 ? "[%s]" : "%s", number);
@@ -126,7 +126,7 @@ void store_resolve(const struct store *s, struct store_hosts *hosts)
 int64_t store_now_s(const struct store *s)
 {
 	if (s->date_s == 0 || !RULE(the_date_follows_the_store))
-		return time(NULL);
+		return time(nullptr);
 	return s->date_s + (int64_t)((clock_now_ms() - s->date_ms) / 1000);
 }
 
@@ -161,7 +161,7 @@ static void add_condition(const struct store *s, const struct store_put *put, st
 static bool add_signature(const struct store *s, const char *path, const struct store_put *put,
 			  struct headers *h)
 {
-	struct sigv4_request r = { .method = put != NULL ? "PUT" : "GET",
+	struct sigv4_request r = { .method = put != nullptr ? "PUT" : "GET",
 				   .path = path,
 				   .headers = h->header,
 				   .body_hash = h->hash,
@@ -175,26 +175,27 @@ static bool add_signature(const struct store *s, const char *path, const struct 
 		add_header(h, "x-amz-security-token", s->key.token);
 	r.header_count = h->count;
 	add_header(h, "authorization", h->authorization);
-	return sigv4_hash(put != NULL ? put->body : NULL, put != NULL ? put->size : 0, h->hash) &&
+	return sigv4_hash(put != nullptr ? put->body : nullptr, put != nullptr ? put->size : 0,
+			  h->hash) &&
 	       sigv4_sign(&r, s->key.id, s->key.secret, h->authorization);
 }
 
 static bool make_headers(const struct store *s, const char *path, const struct store_put *put,
 			 struct headers *h)
 {
-	if (put != NULL)
+	if (put != nullptr)
 		add_header(h, "content-type", "application/octet-stream");
 	add_header(h, "host", s->place.authority);
-	if (put != NULL)
+	if (put != nullptr)
 		add_condition(s, put, h);
 	if (s->address.api == BUCKET_S3 && !add_signature(s, path, put, h))
 		return false;
 	/* Earlier versions of Azure's API do not announce versions and replication. */
 	if (s->address.api == BUCKET_AZURE)
 		add_header(h, "x-ms-version", "2020-12-06");
-	if (s->address.api == BUCKET_AZURE && put != NULL)
+	if (s->address.api == BUCKET_AZURE && put != nullptr)
 		add_header(h, "x-ms-blob-type", "BlockBlob");
-	if (put == NULL)
+	if (put == nullptr)
 		add_header(h, "cache-control", "no-cache");
 	return true;
 }
@@ -214,10 +215,10 @@ struct http_call *store_begin(struct store *s, uint32_t index, const char *name,
 {
 	char path[PATH_SIZE], url[TEXT_SIZE], text[TEXT_SIZE];
 	char resolve[sizeof(s->place.authority) + sizeof(s->hosts.address) + STORE_ADDRESSES_MAX];
-	const char *lines[HEADERS_MAX + 1] = { NULL };
+	const char *lines[HEADERS_MAX + 1] = { nullptr };
 	struct http_request r = { .url = url,
 				  .headers = lines,
-				  .resolve = s->place.host[0] != '[' ? resolve : NULL,
+				  .resolve = s->place.host[0] != '[' ? resolve : nullptr,
 				  .ca = s->key.ca,
 				  .timeout_ms = s->timeout_ms };
 	struct http_call *c = &s->http.call[index];
@@ -238,7 +239,7 @@ struct http_call *store_begin(struct store *s, uint32_t index, const char *name,
 	(void)snprintf(url, sizeof(url), "%s://%s%s%s%s", s->address.tls ? "https" : "http",
 		       s->place.authority, path, sas ? "?" : "", sas ? s->key.token : "");
 	list_addresses(s, resolve, sizeof(resolve));
-	if (put != NULL) {
+	if (put != nullptr) {
 		r.body = put->body;
 		r.size = put->size;
 		r.stall = put->stall;
@@ -253,7 +254,7 @@ void store_finish(struct store *s, bool (*must_end)(void *context), void *contex
 	bool silent = false;
 
 	while (http_work(&s->http, STORE_POLL_MS))
-		if (must_end != NULL && must_end(context))
+		if (must_end != nullptr && must_end(context))
 			http_close(&s->http);
 	s->connect_ms = 0;
 	for (struct http_call *c = s->http.call; c < s->http.call + HTTP_CALLS_MAX; c++) {
@@ -297,7 +298,7 @@ static const char *advice_for(const struct store *s, enum arbiter_failure failur
 	if (failure == FAILURE_ACCESS_DENIED)
 		return ": the key needs s3:GetObject, s3:PutObject and s3:ListBucket, and with "
 		       "SSE-KMS also kms:Decrypt and kms:GenerateDataKey";
-	return advice[failure] != NULL ? advice[failure] : "";
+	return advice[failure] != nullptr ? advice[failure] : "";
 }
 
 bool store_blame(struct store *s, const struct http_call *c)

@@ -61,10 +61,10 @@ bool store_load_key(const struct store *s, const char *dir, struct storekey *key
 /* in and out: hosts, which keeps its addresses if the lookup fails. */
 void store_resolve(const struct store *s, struct store_hosts *hosts);
 
-/* in: index, below HTTP_CALLS_MAX; name, of the object; put, NULL for a GET. */
+/* in: index, below HTTP_CALLS_MAX; name, of the object; put, nullptr for a GET. */
 struct http_call *store_begin(struct store *s, uint32_t index, const char *name,
 			      const struct store_put *put);
-/* Wait for all calls.  in: must_end, called during the wait, or NULL. */
+/* Wait for all calls.  in: must_end, called during the wait, or nullptr. */
 void store_finish(struct store *s, bool (*must_end)(void *context), void *context);
 /* Note why a call was no success.  returns: false. */
 bool store_blame(struct store *s, const struct http_call *c);
@@ -72,8 +72,8 @@ bool store_blame(struct store *s, const struct http_call *c);
  * in: failures, in a row, with that one.  returns: whether to try again. */
 bool store_may_try_again(const struct store *s, uint32_t failures);
 /* returns: false. */
-bool store_fail(struct store *s, enum arbiter_failure failure, const char *format, ...)
-	__attribute__((format(printf, 3, 4)));
+[[gnu::format(printf, 3, 4)]]
+bool store_fail(struct store *s, enum arbiter_failure failure, const char *format, ...);
 
 /* returns: the store's time since 1970, or this node's before the first answer. */
 int64_t store_now_s(const struct store *s);

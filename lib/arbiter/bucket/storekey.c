@@ -34,13 +34,13 @@ static char *trim(char *text)
 	char *end;
 
 	text += strspn(text, " ");
-	end = text[0] == '"' || text[0] == '\'' ? strchr(text + 1, text[0]) : NULL;
-	if (end != NULL) {
+	end = text[0] == '"' || text[0] == '\'' ? strchr(text + 1, text[0]) : nullptr;
+	if (end != nullptr) {
 		*end = 0;
 		return text + 1;
 	}
 	end = strstr(text, " #");
-	if (end == NULL)
+	if (end == nullptr)
 		end = text + strlen(text);
 	while (end > text && end[-1] == ' ')
 		end--;
@@ -63,7 +63,7 @@ static enum field field_of(const char *name, size_t length)
 	size_t n = 0;
 
 	for (size_t i = 0; i < length && n + 1 < sizeof(letters); i++)
-		if (strchr(LETTERS_AND_DIGITS, name[i]) != NULL)
+		if (strchr(LETTERS_AND_DIGITS, name[i]) != nullptr)
 			letters[n++] = name[i];
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
 		if (n >= strlen(rows[i].ending) &&
@@ -81,7 +81,7 @@ static bool is_visible(const char *text)
 
 static void take_value(struct parser *p, enum field field, const char *value)
 {
-	char *const members[] = { NULL, p->key->id, p->key->secret, p->key->token };
+	char *const members[] = { nullptr, p->key->id, p->key->secret, p->key->token };
 	size_t size = field == FIELD_TOKEN ? STOREKEY_TOKEN_SIZE : STOREKEY_TEXT_SIZE;
 
 	/* In JSON, credentials without a session token may have null in its place. */
@@ -89,13 +89,13 @@ static void take_value(struct parser *p, enum field field, const char *value)
 		return;
 	if (p->rank > p->best) {
 		memset(p->key, 0, sizeof(*p->key));
-		p->flaw = NULL;
+		p->flaw = nullptr;
 	} else if (p->fresh) {
 		p->flaw = "it has several profiles: name one of them [qarb] or [default]";
 	}
 	p->best = p->rank;
 	p->fresh = false;
-	if (p->flaw != NULL)
+	if (p->flaw != nullptr)
 		return;
 	if (strlen(value) >= size)
 		p->flaw = "a value is too long";
@@ -138,9 +138,9 @@ static bool take_columns(struct parser *p, char *line)
 	bool heading = p->column_count == 0;
 	uint32_t named = 0, n = 0;
 
-	if (heading && strpbrk(line, "=:") != NULL)
+	if (heading && strpbrk(line, "=:") != nullptr)
 		return false;
-	for (; line != NULL && n < COLUMNS_MAX; n++) {
+	for (; line != nullptr && n < COLUMNS_MAX; n++) {
 		char *cell = strsep(&line, ",;");
 
 		if (heading)
@@ -161,10 +161,10 @@ static void take_sas(struct parser *p, char *line)
 	char *begin = strstr(line, "sig=");
 	char *value;
 
-	if (begin == NULL)
+	if (begin == nullptr)
 		return;
 	begin[strcspn(begin, ends)] = 0;
-	while (begin > line && strchr(ends, begin[-1]) == NULL)
+	while (begin > line && strchr(ends, begin[-1]) == nullptr)
 		begin--;
 	value = strchr(begin, '=') + 1;
 	if (strncmp(begin, "sig=", 4) != 0 && value[strcspn(value, "=&")] == '=')
@@ -180,7 +180,7 @@ static void tabs_to_commas(char *text)
 	if (strcspn(text, "=:,;#[{") < length || strcspn(text, "\t") >= length ||
 	    field_of(text, length) == FIELD_NONE)
 		return;
-	while ((text = strchr(text, '\t')) != NULL)
+	while ((text = strchr(text, '\t')) != nullptr)
 		*text = ',';
 }
 
@@ -201,12 +201,12 @@ static int64_t sas_time_s(const char *sas, const char *field)
 {
 	bool is_first = strncmp(sas, field + 1, strlen(field + 1)) == 0;
 	const char *at = is_first ? sas : strstr(sas, field);
-	struct tm tm = { 0 };
+	struct tm tm = {};
 
-	at = at != NULL ? strptime(strchr(at, '=') + 1, "%Y-%m-%d", &tm) : NULL;
-	if (at == NULL)
+	at = at != nullptr ? strptime(strchr(at, '=') + 1, "%Y-%m-%d", &tm) : nullptr;
+	if (at == nullptr)
 		return 0;
-	if (strptime(at, "T%H%%3A%M", &tm) == NULL && strptime(at, "T%H%%3a%M", &tm) == NULL)
+	if (strptime(at, "T%H%%3A%M", &tm) == nullptr && strptime(at, "T%H%%3a%M", &tm) == nullptr)
 		(void)strptime(at, "T%H:%M", &tm);
 	return timegm(&tm);
 }
@@ -243,7 +243,7 @@ bool storekey_expiry_date(const struct storekey *key, char date[STOREKEY_DATE_SI
 	struct tm tm;
 
 	date[0] = 0;
-	return expiry != 0 && gmtime_r(&expiry, &tm) != NULL &&
+	return expiry != 0 && gmtime_r(&expiry, &tm) != nullptr &&
 	       strftime(date, STOREKEY_DATE_SIZE, "%F %R UTC", &tm) != 0;
 }
 
@@ -255,7 +255,7 @@ static const char *check_sas(struct storekey *key)
 	if (key->token[strspn(key->token, LETTERS_AND_DIGITS "%&=._~:/,-")] != 0)
 		return "the signature is not escaped as in a URL: copy it as Azure prints it";
 	take_lifetimes(key);
-	return NULL;
+	return nullptr;
 }
 
 const char *storekey_parse(char *text, size_t size, const struct storekey_use *use,
@@ -272,7 +272,7 @@ const char *storekey_parse(char *text, size_t size, const struct storekey_use *u
 	json = text[strspn(text, " \r\n")] == '{';
 	if (json)
 		unescape_slashes(text);
-	while (text != NULL) {
+	while (text != nullptr) {
 		char *line = strsep(&text, json ? "\r\n{}," : "\r\n");
 
 		line += strspn(line, " ");
@@ -285,13 +285,13 @@ const char *storekey_parse(char *text, size_t size, const struct storekey_use *u
 		else if (json || !take_columns(&p, line))
 			take_assignment(&p, line);
 	}
-	if (p.flaw != NULL)
+	if (p.flaw != nullptr)
 		return p.flaw;
 	if (use->sas)
 		return check_sas(key);
 	if (key->id[0] == 0)
 		return "the line aws_access_key_id = ID is missing";
-	return key->secret[0] == 0 ? "the line aws_secret_access_key = SECRET is missing" : NULL;
+	return key->secret[0] == 0 ? "the line aws_secret_access_key = SECRET is missing" : nullptr;
 }
 
 /* A file that cannot be examined counts as present, so that reading it reports the cause. */
@@ -327,7 +327,7 @@ bool storekey_load(const char *dir, const struct storekey_use *use, struct store
 		return false;
 	}
 	text = calloc(1, STOREKEY_FILE_MAX + 1);
-	if (text != NULL)
+	if (text != nullptr)
 		n = smallfile_read(AT_FDCWD, path, O_NONBLOCK, text, STOREKEY_FILE_MAX);
 	if (n < 0)
 		flaw = strerror(errno);
@@ -338,7 +338,7 @@ bool storekey_load(const char *dir, const struct storekey_use *use, struct store
 	if (n > 0)
 		explicit_bzero(text, (size_t)n);
 	free(text);
-	if (flaw != NULL) {
+	if (flaw != nullptr) {
 		(void)snprintf(why, STOREKEY_WHY_SIZE, "%s: %s", path, flaw);
 		return false;
 	}

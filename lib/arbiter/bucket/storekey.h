@@ -6,7 +6,6 @@
 #ifndef QARB_ARBITER_BUCKET_STOREKEY_H
 #define QARB_ARBITER_BUCKET_STOREKEY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -46,7 +45,7 @@ bool storekey_find(const char *dir, const char *bucket, const char *ending,
 		   char path[STOREKEY_PATH_SIZE]);
 
 /* in: text, of `size` bytes and a NUL; it is changed.  out: key, without `ca`.
- * returns: NULL, or what is wrong. */
+ * returns: nullptr, or what is wrong. */
 const char *storekey_parse(char *text, size_t size, const struct storekey_use *use,
 			   struct storekey *key);
 

@@ -33,10 +33,10 @@ static void take_etag(struct storereply *a, const char *text)
 
 static void take_date(struct storereply *a, const char *text)
 {
-	struct tm tm = { 0 };
+	struct tm tm = {};
 	const char *end = strptime(text, "%a, %d %b %Y %H:%M:%S GMT", &tm);
 
-	if (end != NULL && *end == 0 && tm.tm_year >= 70)
+	if (end != nullptr && *end == 0 && tm.tm_year >= 70)
 		a->date_s = timegm(&tm);
 }
 
@@ -66,12 +66,12 @@ void storereply_take_header(struct storereply *a, const char *line, size_t lengt
 	char *value;
 
 	length = (size_t)min_u64(length, sizeof(name) - 1);
-	while (length > 0 && strchr(" \t\r\n", line[length - 1]) != NULL)
+	while (length > 0 && strchr(" \t\r\n", line[length - 1]) != nullptr)
 		length--;
 	memcpy(name, line, length);
 	name[length] = 0;
 	value = strchr(name, ':');
-	if (value == NULL)
+	if (value == nullptr)
 		return;
 	*value++ = 0;
 	value += strspn(value, " \t");
@@ -100,11 +100,11 @@ static void take_element(const struct storereply *a, const char *tag,
 	const char *text = memmem(a->body, a->size, tag, strlen(tag));
 	const char *end;
 
-	if (text == NULL || word[0] != 0)
+	if (text == nullptr || word[0] != 0)
 		return;
 	text += strlen(tag);
 	end = memchr(text, '<', a->size - (size_t)(text - (const char *)a->body));
-	if (end != NULL)
+	if (end != nullptr)
 		take_word(word, text, (size_t)(end - text));
 }
 
@@ -157,7 +157,7 @@ enum arbiter_failure storereply_failure(const struct storereply *a)
 		if (strcmp(a->code, rows[i].code) == 0)
 			return rows[i].failure;
 	/* The web console of MinIO refers to that port. */
-	if (memmem(a->body, a->size, "API port", strlen("API port")) != NULL)
+	if (memmem(a->body, a->size, "API port", strlen("API port")) != nullptr)
 		return FAILURE_NOT_A_STORE;
 	if (a->status == 429)
 		return FAILURE_THROTTLED;

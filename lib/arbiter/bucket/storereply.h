@@ -17,7 +17,7 @@ struct storereply {
 	char etag[STOREREPLY_ETAG_SIZE];   /* as it was sent; only visible ASCII */
 	char code[STOREREPLY_WORD_SIZE];   /* of an error, such as NoSuchKey */
 	char region[STOREREPLY_WORD_SIZE]; /* where the bucket is, if the store says so */
-	const char *history; /* NULL, or what can bring back an old object: "versions" */
+	const char *history; /* nullptr, or what can bring back an old object: "versions" */
 	int64_t date_s;	     /* the store's time since 1970, or 0 */
 	size_t size;
 	uint8_t body[STOREREPLY_BODY_SIZE]; /* the rest of a longer body is dropped */

@@ -23,7 +23,7 @@ enum {
 	POLL_MS = 10,
 };
 
-_Static_assert((int)TRIAL_WHY_SIZE == (int)STORE_WHY_SIZE, "the reason is copied whole");
+static_assert((int)TRIAL_WHY_SIZE == (int)STORE_WHY_SIZE, "the reason is copied whole");
 
 struct session {
 	struct store store;
@@ -48,7 +48,7 @@ static const struct http_call *put(struct session *s, const char *etag)
 {
 	const struct http_call *c = begin_put(s, 0, etag, false);
 
-	store_finish(&s->store, NULL, NULL);
+	store_finish(&s->store, nullptr, nullptr);
 	return c;
 }
 
@@ -61,22 +61,22 @@ static bool take_success(struct session *s, const struct http_call *c)
 		return store_fail(&s->store, FAILURE_NOT_A_STORE,
 				  "the store answers without an ETag");
 	memcpy(s->etag, c->answer.etag, sizeof(s->etag));
-	if (c->answer.history != NULL)
+	if (c->answer.history != nullptr)
 		s->history = c->answer.history;
 	return true;
 }
 
-/* Read on two connections at once.  in: body, what the object must hold, or NULL. */
+/* Read on two connections at once.  in: body, what the object must hold, or nullptr. */
 static bool read_back(struct session *s, const uint8_t *body)
 {
 	for (uint32_t i = 0; i < READERS; i++)
-		(void)store_begin(&s->store, i, s->name, NULL);
-	store_finish(&s->store, NULL, NULL);
+		(void)store_begin(&s->store, i, s->name, nullptr);
+	store_finish(&s->store, nullptr, nullptr);
 	for (const struct http_call *c = s->store.http.call; c < s->store.http.call + READERS;
 	     c++) {
 		if (!take_success(s, c))
 			return false;
-		if (body != NULL &&
+		if (body != nullptr &&
 		    (c->answer.size != BODY_SIZE || memcmp(c->answer.body, body, BODY_SIZE) != 0))
 			return store_fail(&s->store, FAILURE_UNSUITABLE,
 					  "a read has not shown the last write that succeeded");
@@ -88,18 +88,18 @@ static bool read_back(struct session *s, const uint8_t *body)
 static bool try_access(struct session *s)
 {
 	const struct store_put scratch = { .body = s->body[0], .size = BODY_SIZE, .etag = "" };
-	const struct http_call *c = store_begin(&s->store, 0, s->name, NULL);
+	const struct http_call *c = store_begin(&s->store, 0, s->name, nullptr);
 
-	store_finish(&s->store, NULL, NULL);
+	store_finish(&s->store, nullptr, nullptr);
 	if (storereply_is_missing(&c->answer))
 		c = put(s, "");
 	if (!take_success(s, c))
 		return false;
 	c = store_begin(&s->store, 0, "scratch", &scratch);
-	store_finish(&s->store, NULL, NULL);
+	store_finish(&s->store, nullptr, nullptr);
 	if (!storereply_is_success(&c->answer) && !storereply_is_conflict(&c->answer))
 		return store_blame(&s->store, c);
-	return read_back(s, NULL);
+	return read_back(s, nullptr);
 }
 
 /* Ceph's gateway compares the quotes of an ETag too. */
@@ -120,10 +120,10 @@ static bool overwrite(struct session *s)
 /* An object from an earlier trial does not show what was switched on since, so write it anew. */
 static bool try_history(struct session *s)
 {
-	s->history = NULL;
-	if (!overwrite(s) || !read_back(s, NULL))
+	s->history = nullptr;
+	if (!overwrite(s) || !read_back(s, nullptr))
 		return false;
-	return s->history == NULL ||
+	return s->history == nullptr ||
 	       store_fail(&s->store, FAILURE_UNSUITABLE,
 			  "the store announces %s for these objects, which can bring back an old "
 			  "vote or delete the present one: turn that off. If the provider has no "
@@ -161,13 +161,13 @@ static bool try_conditions(struct session *s)
 /* Judge writes that had the same ETag. A store may refuse them all, and Ceph refuses with 500. */
 static bool has_one_winner(struct session *s, uint32_t count, const char *otherwise)
 {
-	const uint8_t *winner = NULL;
+	const uint8_t *winner = nullptr;
 
-	store_finish(&s->store, NULL, NULL);
+	store_finish(&s->store, nullptr, nullptr);
 	for (uint32_t i = 0; i < count; i++) {
 		const struct http_call *c = &s->store.http.call[i];
 
-		if (storereply_is_success(&c->answer) && winner != NULL)
+		if (storereply_is_success(&c->answer) && winner != nullptr)
 			return store_fail(&s->store, FAILURE_CONDITIONS_IGNORED, "%s", otherwise);
 		if (storereply_is_success(&c->answer))
 			winner = s->body[i];
@@ -274,7 +274,7 @@ static bool passes(struct session *s, enum trial_step step)
 		    !store_may_try_again(&s->store, failures))
 			return false;
 		/* A write may have been carried out in spite of its error, so read the ETag. */
-		if ((step == TRIAL_ACCESS || read_back(s, NULL)) && steps[step](s))
+		if ((step == TRIAL_ACCESS || read_back(s, nullptr)) && steps[step](s))
 			return true;
 	}
 }

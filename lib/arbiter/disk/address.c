@@ -4,9 +4,8 @@
 
 #include <stdio.h>
 
-static enum address_fault disk_parse(const char *text, const char *cluster, struct address *a)
+static enum address_fault disk_parse(const char *text, const char *, struct address *a)
 {
-	(void)cluster;
 	if ((size_t)snprintf(a->device, sizeof(a->device), "%s", text) < sizeof(a->device))
 		return ADDRESS_GOOD;
 	a->why = "the path is too long";

@@ -181,13 +181,13 @@ void *blkdev_buffer(size_t size)
 {
 	void *buffer;
 
-	return posix_memalign(&buffer, BLKDEV_ALIGN, size) == 0 ? memset(buffer, 0, size) : NULL;
+	return posix_memalign(&buffer, BLKDEV_ALIGN, size) == 0 ? memset(buffer, 0, size) : nullptr;
 }
 
 enum rc blkdev_read_header(int fd, struct disk_header *h)
 {
 	uint8_t *buffer = blkdev_buffer(HEADWIRE_SLOT_OFFSET);
-	enum rc rc = buffer != NULL ? blkdev_read(fd, buffer, HEADWIRE_SLOT_OFFSET, 0) : RC_IO;
+	enum rc rc = buffer != nullptr ? blkdev_read(fd, buffer, HEADWIRE_SLOT_OFFSET, 0) : RC_IO;
 
 	if (rc == RC_OK)
 		rc = headwire_choose(buffer, h);

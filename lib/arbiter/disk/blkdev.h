@@ -7,7 +7,6 @@
 #ifndef QARB_ARBITER_DISK_BLKDEV_H
 #define QARB_ARBITER_DISK_BLKDEV_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -42,50 +41,50 @@ struct blkdev_facts {
  * returns: RC_OK | RC_NOTFOUND | RC_REFUSED: not permitted, or read-only | RC_BUSY: another holder
  * has exclusive access | RC_BADVALUE: neither a block device nor a regular file, or it does not
  * support O_DIRECT | RC_IO. */
-RC_MUST_CHECK enum rc blkdev_open(const char *path, int *fd);
-RC_MUST_CHECK enum rc blkdev_open_reading(const char *path, int *fd);
+enum rc blkdev_open(const char *path, int *fd);
+enum rc blkdev_open_reading(const char *path, int *fd);
 
 /* Is the device in use as a mounted filesystem, as swap, or as part of a device-mapper or md
  * device, in any mount namespace?
  * returns: RC_OK: no | RC_BUSY: yes | as blkdev_open(). */
-RC_MUST_CHECK enum rc blkdev_check_unused(const char *path);
+enum rc blkdev_check_unused(const char *path);
 
 /* Check that the device is unused, and claim it. While fd is open, no other program can mount or
  * claim it, but a plain open() still works. A regular file is locked with flock().
  * out: fd, for the caller to close; -1 unless RC_OK.
  * returns: as blkdev_check_unused(). */
-RC_MUST_CHECK enum rc blkdev_hold(const char *path, int *fd);
+enum rc blkdev_hold(const char *path, int *fd);
 
 /* returns: RC_OK | RC_BADVALUE | RC_IO. */
-RC_MUST_CHECK enum rc blkdev_inspect(int fd, struct blkdev_facts *facts);
+enum rc blkdev_inspect(int fd, struct blkdev_facts *facts);
 
 /* in: f_type of statfs(2). */
 enum blkdev_home blkdev_home_of(uint64_t f_type);
 
 /* Read or write whole blocks. The offset must be a multiple of BLKDEV_ALIGN.
  * returns: RC_OK | RC_TOOSMALL: beyond the end of the device | RC_BADVALUE: EINVAL | RC_IO. */
-RC_MUST_CHECK enum rc blkdev_read(int fd, void *buffer, size_t size, uint64_t offset);
-RC_MUST_CHECK enum rc blkdev_write(int fd, const void *buffer, size_t size, uint64_t offset);
+enum rc blkdev_read(int fd, void *buffer, size_t size, uint64_t offset);
+enum rc blkdev_write(int fd, const void *buffer, size_t size, uint64_t offset);
 
-/* returns: size bytes for blkdev_read() and blkdev_write(), zeroed, to be freed with free(); NULL
- * when there is no memory. */
+/* returns: size bytes for blkdev_read() and blkdev_write(), zeroed, to be freed with free();
+ * nullptr when there is no memory. */
 void *blkdev_buffer(size_t size);
 
 /* Read the header from a valid copy. returns: as headwire_choose(), RC_TOOSMALL, RC_IO. */
-RC_MUST_CHECK enum rc blkdev_read_header(int fd, struct disk_header *h);
+enum rc blkdev_read_header(int fd, struct disk_header *h);
 
 struct blkdev_seen {
 	const char *path;
 	/* All paths to one device have the same WWID. It is empty if the device has none. */
 	const char *wwid;
-	const struct disk_header *header; /* NULL: the device has not answered in time */
+	const struct disk_header *header; /* nullptr: the device has not answered in time */
 };
 
 /* Scan all block devices that are large enough and are not part of another device (multipath).
  * `see` is called for each one that has a valid header or does not answer. The child processes that
  * read the devices are not waited for.
  * in: root, a prefix for /sys and /dev: "" except in tests; only, the kernel's name of the one
- * device to read, or NULL for all. */
+ * device to read, or nullptr for all. */
 typedef void blkdev_see(void *context, const struct blkdev_seen *d);
 void blkdev_scan(const char *root, const char *only, blkdev_see *see, void *context);
 
@@ -115,24 +114,23 @@ struct blkdev_known {
  * device that did not answer, or empty.
  * returns: RC_OK | RC_NOTFOUND | RC_BUSY: two disks have the label, and the second one is in
  * `other` | RC_BADUUID: the label was found, but not on the disk that was used before. */
-RC_MUST_CHECK enum rc blkdev_find_label(const char *root, const char *label,
-					const struct blkdev_known *known, char *path, char *other,
-					size_t size);
+enum rc blkdev_find_label(const char *root, const char *label, const struct blkdev_known *known,
+			  char *path, char *other, size_t size);
 
 /* returns: the first 8 bytes of a UUID as a number that is never 0. */
 uint64_t blkdev_short_uuid(const uint8_t uuid[UUID_SIZE]);
 
 /* The disk that had this label when this node last used it, from files in the state directory.
- * in: dir, NULL except in tests.  returns: `used` is false if none is recorded for this cluster. */
+ * in: dir, nullptr except in tests.  returns: `used` is false if none is recorded for this
+ * cluster. */
 struct blkdev_known blkdev_recall(const char *dir, const char *label, const char *cluster_name);
 /* Record the disk for blkdev_recall(). returns: RC_OK | RC_IO: the UUID is unchanged. */
-RC_MUST_CHECK enum rc blkdev_remember(const char *dir, const char *label, const char *cluster_name,
-				      const uint8_t uuid[UUID_SIZE], const char *device);
+enum rc blkdev_remember(const char *dir, const char *label, const char *cluster_name,
+			const uint8_t uuid[UUID_SIZE], const char *device);
 
 /* The same for arbiters of any kind, by their index in the configuration. These records only let a
  * command recognise this node's disk under a new address. */
-RC_MUST_CHECK enum rc blkdev_note_use(uint32_t index, const char *cluster_name,
-				      const uint8_t uuid[UUID_SIZE]);
+enum rc blkdev_note_use(uint32_t index, const char *cluster_name, const uint8_t uuid[UUID_SIZE]);
 bool blkdev_was_used(const char *cluster_name, const uint8_t uuid[UUID_SIZE]);
 
 /* blkstack.c: finds out what a block device is built on. All nodes must see the same data on a

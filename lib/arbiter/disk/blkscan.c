@@ -30,12 +30,13 @@ enum { SCAN_READER_MS = 50 }; /* between the starts of two readers */
  * device-mapper UUID comes first, because it names a multipath device as a whole. */
 static void use_stable_name(char path[BLKDEV_PATH_SIZE])
 {
-	glob_t names = { 0 };
+	glob_t names = {};
 	struct stat device, st;
 
 	if (stat(path, &device) != 0 || !S_ISBLK(device.st_mode))
 		return;
-	(void)glob("/dev/disk/by-id/{dm-uuid-,wwn-,nvme-eui.,scsi-,}*", GLOB_BRACE, NULL, &names);
+	(void)glob("/dev/disk/by-id/{dm-uuid-,wwn-,nvme-eui.,scsi-,}*", GLOB_BRACE, nullptr,
+		   &names);
 	for (size_t i = 0; i < names.gl_pathc; i++) {
 		if (stat(names.gl_pathv[i], &st) == 0 && S_ISBLK(st.st_mode) &&
 		    st.st_rdev == device.st_rdev) {
@@ -84,13 +85,13 @@ static bool sys_held(const char *root, const char *name)
 {
 	char number[BLKDEV_WWID_SIZE];
 	char pattern[512];
-	glob_t holders = { 0 };
+	glob_t holders = {};
 	bool held;
 
 	sys_line(root, name, "partition", number);
 	(void)snprintf(pattern, sizeof(pattern), "%s" SYS_BLOCK "/%s/%sholders/*", root, name,
 		       number[0] != 0 ? "{,../}" : "");
-	held = glob(pattern, GLOB_BRACE, NULL, &holders) == 0;
+	held = glob(pattern, GLOB_BRACE, nullptr, &holders) == 0;
 	globfree(&holders);
 	return held;
 }
@@ -101,7 +102,7 @@ bool blkdev_is_multipath(const char *root, uint64_t dev)
 
 	(void)snprintf(name, sizeof(name), SYS_BY_NUMBER, major(dev), minor(dev));
 	sys_line(root, name, "dm/uuid", uuid);
-	return strstr(uuid, "mpath-") != NULL;
+	return strstr(uuid, "mpath-") != nullptr;
 }
 
 bool blkdev_path_is_multipath(const char *path)
@@ -114,7 +115,7 @@ bool blkdev_path_is_multipath(const char *path)
 bool blkdev_find_multipath(const char *root, uint64_t dev, char path[BLKDEV_PATH_SIZE])
 {
 	char name[NAME_SIZE], number[BLKDEV_WWID_SIZE], uuid[BLKDEV_WWID_SIZE], text[512];
-	glob_t holders = { 0 };
+	glob_t holders = {};
 	bool found = false;
 
 	(void)snprintf(name, sizeof(name), SYS_BY_NUMBER, major(dev), minor(dev));
@@ -122,7 +123,7 @@ bool blkdev_find_multipath(const char *root, uint64_t dev, char path[BLKDEV_PATH
 	/* A partition of a multipath device is a device of its own, on top of the whole one. */
 	(void)snprintf(text, sizeof(text), "%s" SYS_BLOCK "/%s/%sholders/*", root, name,
 		       number[0] != 0 ? "../holders/*/" : "");
-	(void)glob(text, 0, NULL, &holders);
+	(void)glob(text, 0, nullptr, &holders);
 	(void)snprintf(text, sizeof(text), number[0] != 0 ? "part%s-mpath-" : "%smpath-", number);
 	for (size_t i = 0; i < holders.gl_pathc && !found; i++) {
 		sys_line(root, strrchr(holders.gl_pathv[i], '/') + 1, "dm/uuid", uuid);
@@ -144,10 +145,10 @@ static bool is_candidate(const char *root, const char *name, char path[BLKDEV_PA
 	if ((size_t)snprintf(path, BLKDEV_PATH_SIZE, "%s/dev/%s", root, name) >= BLKDEV_PATH_SIZE)
 		return false;
 	/* The kernel writes ! for a / inside a device's name. */
-	for (char *p = path + strlen(root); (p = strchr(p, '!')) != NULL;)
+	for (char *p = path + strlen(root); (p = strchr(p, '!')) != nullptr;)
 		*p = '/';
 	sys_line(root, name, "size", sectors);
-	return strtoull(sectors, NULL, 10) * 512 >= HEADWIRE_DISK_SIZE && !sys_held(root, name);
+	return strtoull(sectors, nullptr, 10) * 512 >= HEADWIRE_DISK_SIZE && !sys_held(root, name);
 }
 
 /* A read from a dead device cannot be interrupted, so child processes read the headers. This is the
@@ -181,7 +182,7 @@ static bool probe_read(struct probe *p, int lock_fd)
 	return rc == RC_OK || rc == RC_PARTIAL;
 }
 
-static _Noreturn void scan_run_reader(struct scan *s)
+[[noreturn]] static void scan_run_reader(struct scan *s)
 {
 	int lock_fd;
 
@@ -220,19 +221,19 @@ static void scan_read(struct scan *s)
 void blkdev_scan(const char *root, const char *only, blkdev_see *see, void *context)
 {
 	char path[BLKDEV_PATH_SIZE], wwid[BLKDEV_WWID_SIZE];
-	struct dirent **entry = NULL;
+	struct dirent **entry = nullptr;
 	struct scan *s;
 	size_t size;
 	int count;
 
 	(void)snprintf(path, sizeof(path), "%s" SYS_BLOCK, root);
-	count = scandir(path, &entry, NULL, versionsort);
+	count = scandir(path, &entry, nullptr, versionsort);
 	size = sizeof(*s) + (size_t)(count + 1) * sizeof(s->probe[0]);
-	s = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	s = mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	for (int i = 0; i < count; free(entry[i++])) {
 		const char *name = entry[i]->d_name;
 
-		if (s != MAP_FAILED && (only == NULL || strcmp(name, only) == 0) &&
+		if (s != MAP_FAILED && (only == nullptr || strcmp(name, only) == 0) &&
 		    is_candidate(root, name, s->probe[s->count].path))
 			(void)snprintf(s->probe[s->count++].name, NAME_SIZE, "%.63s", name);
 	}
@@ -242,7 +243,7 @@ void blkdev_scan(const char *root, const char *only, blkdev_see *see, void *cont
 	scan_read(s);
 	for (const struct probe *p = s->probe; p < s->probe + s->count; p++) {
 		struct blkdev_seen seen = { path, wwid,
-					    p->result == PROBE_FOUND ? &p->header : NULL };
+					    p->result == PROBE_FOUND ? &p->header : nullptr };
 
 		if (p->result == PROBE_OTHER)
 			continue;
@@ -282,7 +283,7 @@ static void match_label(void *context, const struct blkdev_seen *d)
 	const uint8_t *uuid;
 	enum label_rank rank;
 
-	if (d->header == NULL) {
+	if (d->header == nullptr) {
 		if (s->rc != RC_BUSY)
 			(void)snprintf(s->other, s->size, "%s", d->path);
 		return;
@@ -323,13 +324,13 @@ enum rc blkdev_find_label(const char *root, const char *label, const struct blkd
 
 	other[0] = 0;
 	/* Only a stable name will do: after a reboot, /dev/sdc may be a snapshot of the disk. */
-	if (strstr(known->device, "/dev/disk/by-id/") != NULL && realpath(known->device, real)) {
+	if (strstr(known->device, "/dev/disk/by-id/") != nullptr && realpath(known->device, real)) {
 		blkdev_scan(root, strrchr(real, '/') + 1, match_label, &first);
 		if (first.rc == RC_OK && first.rank == LABEL_USED)
 			return RC_OK;
 	}
 	silent = other[0] != 0;
-	blkdev_scan(root, NULL, match_label, &s);
+	blkdev_scan(root, nullptr, match_label, &s);
 	if (silent && s.rank == LABEL_USED) /* this may be a copy of the disk that is silent */
 		return RC_NOTFOUND;
 	if (known->used && s.rank == LABEL_ALONE && s.rc != RC_NOTFOUND)

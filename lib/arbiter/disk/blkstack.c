@@ -93,13 +93,13 @@ static bool lvm_text_is_shared(const uint8_t *area, size_t area_size, size_t fro
 	const char *at;
 	bool shared;
 
-	if (text == NULL)
+	if (text == nullptr)
 		return false;
 	memcpy(text, area + from, first);
 	memcpy(text + first, area + LVM_SECTOR,
 	       (size_t)min_u64(size - first, area_size - LVM_SECTOR));
 	at = memmem(text, size, key, strlen(key));
-	shared = at != NULL && strchr(at + strlen(key), '"') != NULL &&
+	shared = at != nullptr && strchr(at + strlen(key), '"') != nullptr &&
 		 strncmp(at + strlen(key), "none\"", 5) != 0;
 	free(text);
 	return shared;
@@ -211,12 +211,12 @@ static void walk_down(struct walk *w, const char *name, bool below_lvm)
 {
 	char path[STACK_PATH_SIZE];
 	char real[PATH_MAX];
-	glob_t slaves = { 0 };
+	glob_t slaves = {};
 
 	if (sys_has(w, name, "partition") && sys_path(w, name, "..", path) && realpath(path, real))
 		walk_add(w, strrchr(real, '/') + 1, below_lvm);
 	if (sys_path(w, name, "slaves/*", path))
-		(void)glob(path, 0, NULL, &slaves);
+		(void)glob(path, 0, nullptr, &slaves);
 	for (size_t i = 0; i < slaves.gl_pathc; i++)
 		walk_add(w, strrchr(slaves.gl_pathv[i], '/') + 1, below_lvm);
 	globfree(&slaves);

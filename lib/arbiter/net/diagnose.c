@@ -17,10 +17,10 @@ static struct diagnosis found(enum arbiter_failure failure, const char *text)
 
 struct diagnosis diagnose_lookup(const char *host, int error)
 {
-	if (error == EAI_NONAME && strchr(host, ':') != NULL && strchr(host, '%') != NULL)
+	if (error == EAI_NONAME && strchr(host, ':') != nullptr && strchr(host, '%') != nullptr)
 		return found(FAILURE_NO_ROUTE,
 			     "not a link-local address with a network interface of this node");
-	if (error == EAI_NONAME && strchr(host, ':') != NULL)
+	if (error == EAI_NONAME && strchr(host, ':') != nullptr)
 		return found(FAILURE_NO_NAME, "not a valid IPv6 address");
 	if (error == EAI_NONAME || error == EAI_NODATA)
 		return found(FAILURE_NO_NAME, "no such name");
@@ -54,7 +54,7 @@ struct diagnosis diagnose_connect(const char *address, int error)
 
 bool diagnose_heard(int fd)
 {
-	struct tcp_info tcp = { 0 };
+	struct tcp_info tcp = {};
 	socklen_t size = sizeof(tcp);
 
 	return getsockopt(fd, IPPROTO_TCP, TCP_INFO, &tcp, &size) != 0 ||
@@ -63,8 +63,8 @@ bool diagnose_heard(int fd)
 
 struct diagnosis diagnose_silence(int fd)
 {
-	struct tcp_info tcp = { 0 };
-	uint32_t memory[SK_MEMINFO_VARS] = { 0 };
+	struct tcp_info tcp = {};
+	uint32_t memory[SK_MEMINFO_VARS] = {};
 	socklen_t size = sizeof(tcp);
 
 	if (getsockopt(fd, IPPROTO_TCP, TCP_INFO, &tcp, &size) != 0)

@@ -36,13 +36,13 @@ void hosts_resolve(const char *const *names, uint32_t count, struct net_hosts *h
 		/* Leave room for an address of each of the remaining hosts. */
 		uint32_t room = NET_ADDRESSES_MAX - (count - 1 - i);
 		char text[NET_ADDRESS_SIZE];
-		struct addrinfo *list = NULL;
+		struct addrinfo *list = nullptr;
 		struct diagnosis cause;
-		int error = getaddrinfo(names[i], NULL, &hints, &list);
+		int error = getaddrinfo(names[i], nullptr, &hints, &list);
 
-		for (const struct addrinfo *one = list; one != NULL; one = one->ai_next) {
-			if (getnameinfo(one->ai_addr, one->ai_addrlen, text, sizeof(text), NULL, 0,
-					NI_NUMERICHOST) == 0)
+		for (const struct addrinfo *one = list; one != nullptr; one = one->ai_next) {
+			if (getnameinfo(one->ai_addr, one->ai_addrlen, text, sizeof(text), nullptr,
+					0, NI_NUMERICHOST) == 0)
 				hosts_add(hosts, i, text, room);
 		}
 		if (error == 0) {

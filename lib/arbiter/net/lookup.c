@@ -20,9 +20,9 @@ static void lookup_resolve(struct lookup *l)
 static void *lookup_thread(void *lookup)
 {
 	/* This thread must not compete with its caller, whose priority it has inherited. */
-	(void)sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){ 0 });
+	(void)sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){});
 	lookup_resolve(lookup);
-	return NULL;
+	return nullptr;
 }
 
 static bool lookup_start_thread(struct lookup *l)

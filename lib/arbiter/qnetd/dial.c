@@ -69,7 +69,7 @@ static void dial_connect(struct dial *d, uint32_t attempt)
 					.ai_socktype = SOCK_STREAM,
 					.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV };
 	struct pollfd *p = &d->attempt[attempt];
-	struct addrinfo *to = NULL;
+	struct addrinfo *to = nullptr;
 	char port[16];
 
 	dial_reset(&p->fd);

@@ -20,14 +20,14 @@ static void *nssdb_find_module(void)
 {
 	char origin[PATH_MAX], path[PATH_MAX + sizeof("/nss/" NSSDB_MODULE)];
 	void *module = dlopen(NSSDB_MODULE, RTLD_LAZY | RTLD_LOCAL);
-	struct link_map *map = NULL;
+	struct link_map *map = nullptr;
 	void *nss;
 
-	if (module != NULL)
+	if (module != nullptr)
 		return module;
 	nss = dlopen("libnss3.so", RTLD_LAZY | RTLD_LOCAL);
-	if (nss == NULL)
-		return NULL;
+	if (nss == nullptr)
+		return nullptr;
 	if (dlinfo(nss, RTLD_DI_LINKMAP, &map) == 0) {
 		(void)snprintf(origin, sizeof(origin), "%s", map->l_name);
 		(void)snprintf(path, sizeof(path), "%s/nss/" NSSDB_MODULE, dirname(origin));
@@ -38,22 +38,22 @@ static void *nssdb_find_module(void)
 }
 
 /* GnuTLS needs the module's full path, which differs between distributions.
- * returns: NULL, or what is wrong. */
+ * returns: nullptr, or what is wrong. */
 static const char *nssdb_load_module(const char *dir)
 {
 	static void *module;
 	char parameters[PATH_MAX + 64];
-	struct link_map *map = NULL;
+	struct link_map *map = nullptr;
 
-	if (module == NULL)
+	if (module == nullptr)
 		module = nssdb_find_module();
-	if (module == NULL || dlinfo(module, RTLD_DI_LINKMAP, &map) != 0)
+	if (module == nullptr || dlinfo(module, RTLD_DI_LINKMAP, &map) != 0)
 		return "NSS is not installed (" NSSDB_MODULE ")";
 	(void)snprintf(parameters, sizeof(parameters),
 		       "p11-kit:configdir='%s' flags=readOnly,noModDB", dir);
 	if (gnutls_pkcs11_add_provider(map->l_name, parameters) != GNUTLS_E_SUCCESS)
 		return "there is no database of certificates, or it cannot be read";
-	return NULL;
+	return nullptr;
 }
 
 /* returns: whether the object is the certificate of an authority, which is now trusted. */
@@ -65,7 +65,7 @@ static bool nssdb_trust(gnutls_certificate_credentials_t credentials, gnutls_pkc
 	if (gnutls_x509_crt_init(&certificate) != GNUTLS_E_SUCCESS)
 		return false;
 	trusted = gnutls_x509_crt_import_pkcs11(certificate, object) == GNUTLS_E_SUCCESS &&
-		  gnutls_x509_crt_get_ca_status(certificate, NULL) == 1 &&
+		  gnutls_x509_crt_get_ca_status(certificate, nullptr) == 1 &&
 		  gnutls_certificate_set_x509_trust(credentials, &certificate, 1) == 1;
 	gnutls_x509_crt_deinit(certificate);
 	return trusted;
@@ -74,7 +74,7 @@ static bool nssdb_trust(gnutls_certificate_credentials_t credentials, gnutls_pkc
 /* The module is no trust store to GnuTLS, so each authority is imported as a certificate. */
 static const char *nssdb_take_authorities(gnutls_certificate_credentials_t credentials)
 {
-	gnutls_pkcs11_obj_t *objects = NULL;
+	gnutls_pkcs11_obj_t *objects = nullptr;
 	unsigned int count = 0;
 	bool found = false;
 
@@ -85,7 +85,7 @@ static const char *nssdb_take_authorities(gnutls_certificate_credentials_t crede
 		gnutls_pkcs11_obj_deinit(objects[i]);
 	}
 	gnutls_free(objects);
-	return found ? NULL : "the certificate of the qnetd's authority is missing";
+	return found ? nullptr : "the certificate of the qnetd's authority is missing";
 }
 
 static void nssdb_append_escaped(char url[NSSDB_URL_SIZE], const void *bytes, size_t size)
@@ -117,39 +117,39 @@ static const char *nssdb_take_own(gnutls_certificate_credentials_t credentials,
 	nssdb_append_escaped(key, id, size);
 	if (gnutls_certificate_set_x509_key_file(credentials, own, key, GNUTLS_X509_FMT_DER) < 0)
 		return "its key is missing, or has a password";
-	return NULL;
+	return nullptr;
 }
 
 gnutls_certificate_credentials_t nssdb_open(const struct qdevice_options *o, bool own, char *why,
 					    size_t size)
 {
-	gnutls_certificate_credentials_t credentials = NULL;
-	const char *fault = NULL;
+	gnutls_certificate_credentials_t credentials = nullptr;
+	const char *fault = nullptr;
 
-	if (gnutls_pkcs11_init(GNUTLS_PKCS11_FLAG_MANUAL, NULL) != GNUTLS_E_SUCCESS ||
+	if (gnutls_pkcs11_init(GNUTLS_PKCS11_FLAG_MANUAL, nullptr) != GNUTLS_E_SUCCESS ||
 	    gnutls_certificate_allocate_credentials(&credentials) != GNUTLS_E_SUCCESS)
 		fault = "GnuTLS cannot use PKCS#11";
-	if (fault == NULL)
+	if (fault == nullptr)
 		fault = nssdb_load_module(o->nssdb_dir);
-	if (fault == NULL)
+	if (fault == nullptr)
 		fault = nssdb_take_authorities(credentials);
-	if (fault != NULL) {
+	if (fault != nullptr) {
 		(void)snprintf(why, size, "%s: %s", o->nssdb_dir, fault);
 	} else if (own) {
 		fault = nssdb_take_own(credentials, o->nickname);
-		if (fault != NULL)
+		if (fault != nullptr)
 			(void)snprintf(why, size, "%s: certificate '%s': %s", o->nssdb_dir,
 				       o->nickname, fault);
 	}
-	if (fault == NULL)
+	if (fault == nullptr)
 		return credentials;
 	nssdb_close(credentials);
-	return NULL;
+	return nullptr;
 }
 
 void nssdb_close(gnutls_certificate_credentials_t credentials)
 {
-	if (credentials != NULL)
+	if (credentials != nullptr)
 		gnutls_certificate_free_credentials(credentials);
 	gnutls_pkcs11_deinit();
 }

@@ -8,14 +8,13 @@
 #define QARB_ARBITER_QNETD_NSSDB_H
 
 #include <gnutls/gnutls.h>
-#include <stdbool.h>
 
 #include "arbiter/qnetd/qdevice_options.h"
 
 /* One process can have one database open.
  * in: own, whether this node's certificate is needed.
  * out: why, if it fails.
- * returns: the authorities of the database, and this node's certificate and key; or NULL. */
+ * returns: the authorities of the database, and this node's certificate and key; or nullptr. */
 gnutls_certificate_credentials_t nssdb_open(const struct qdevice_options *o, bool own, char *why,
 					    size_t size);
 /* No session may use the credentials any more. */

@@ -13,7 +13,7 @@
 
 #define OPTIONS_VARIABLE "COROSYNC_QDEVICE_OPTIONS"
 
-/* returns: NULL for a setting that does not apply. */
+/* returns: nullptr for a setting that does not apply. */
 static char *options_member(struct qdevice_options *o, const char *name)
 {
 	if (strcasecmp(name, "net_nss_db_dir") == 0)
@@ -22,40 +22,40 @@ static char *options_member(struct qdevice_options *o, const char *name)
 		return o->nickname;
 	if (strcasecmp(name, "net_nss_qnetd_cn") == 0)
 		return o->server_name;
-	return NULL;
+	return nullptr;
 }
 
 /* in: list, as NAME=VALUE,NAME=VALUE. */
 static const char *options_take_settings(struct qdevice_options *o, char *list)
 {
-	while (list != NULL) {
+	while (list != nullptr) {
 		char *value = strsep(&list, ",");
 		char *member = options_member(o, strsep(&value, "="));
 
-		if (member == NULL)
+		if (member == nullptr)
 			continue;
-		if (value == NULL || value[0] == 0 || strlen(value) >= QDEVICE_OPTION_SIZE)
+		if (value == nullptr || value[0] == 0 || strlen(value) >= QDEVICE_OPTION_SIZE)
 			return "each setting net_nss_* needs a value of 1 to 255 characters";
 		memcpy(member, value, strlen(value) + 1);
 	}
-	if (strchr(o->nssdb_dir, '\'') != NULL)
+	if (strchr(o->nssdb_dir, '\'') != nullptr)
 		return "net_nss_db_dir must not contain a single quote";
-	return NULL;
+	return nullptr;
 }
 
 /* -S is the only option with an argument. It may follow others in one word, as in -dS. */
 static const char *options_take_words(struct qdevice_options *o, char **word)
 {
-	const char *fault = NULL;
+	const char *fault = nullptr;
 
-	for (; *word != NULL && fault == NULL; word++) {
+	for (; *word != nullptr && fault == nullptr; word++) {
 		char *letter = strchr(*word, 'S');
 
-		if (**word != '-' || letter == NULL)
+		if (**word != '-' || letter == nullptr)
 			continue;
 		if (letter[1] != 0)
 			fault = options_take_settings(o, letter + 1);
-		else if (word[1] != NULL)
+		else if (word[1] != nullptr)
 			fault = options_take_settings(o, *++word);
 		else
 			fault = "-S needs an argument";
@@ -74,10 +74,10 @@ const char *qdevice_options_parse(const char *text, struct qdevice_options *o)
 				       .nickname = "Cluster Cert",
 				       .server_name = "Qnetd Server" };
 	envfile_find(text, OPTIONS_VARIABLE, value);
-	if (strchr(value, 'S') == NULL)
-		return NULL;
+	if (strchr(value, 'S') == nullptr)
+		return nullptr;
 	fault = argwords_split(value, buffer, sizeof(buffer), word);
-	return fault != NULL ? fault : options_take_words(o, word);
+	return fault != nullptr ? fault : options_take_words(o, word);
 }
 
 bool qdevice_options_load(struct qdevice_options *o, char *why, size_t size)
@@ -93,7 +93,7 @@ bool qdevice_options_load(struct qdevice_options *o, char *why, size_t size)
 		fault = "the file is too long";
 	else
 		fault = qdevice_options_parse(text, o);
-	if (fault != NULL)
+	if (fault != nullptr)
 		(void)snprintf(why, size, OPTIONS_VARIABLE " in %s: %s", path, fault);
-	return fault == NULL;
+	return fault == nullptr;
 }

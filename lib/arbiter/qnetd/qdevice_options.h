@@ -6,7 +6,6 @@
 #ifndef QARB_ARBITER_QNETD_QDEVICE_OPTIONS_H
 #define QARB_ARBITER_QNETD_QDEVICE_OPTIONS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "sys/envfile.h"
@@ -20,7 +19,7 @@ struct qdevice_options {
 };
 
 /* in: text, of an EnvironmentFile of systemd, shorter than QDEVICE_OPTIONS_FILE_SIZE.
- * out: o, with defaults for what is not given.  returns: NULL, or what is wrong. */
+ * out: o, with defaults for what is not given.  returns: nullptr, or what is wrong. */
 const char *qdevice_options_parse(const char *text, struct qdevice_options *o);
 /* Read this node's file, which may be missing.  out: why, if it fails. */
 bool qdevice_options_load(struct qdevice_options *o, char *why, size_t size);

@@ -27,10 +27,10 @@ enum {
 
 void qnetd_close(struct qnetd *q)
 {
-	if (q->tls != NULL)
+	if (q->tls != nullptr)
 		gnutls_deinit(q->tls);
 	dial_reset(&q->fd);
-	q->tls = NULL;
+	q->tls = nullptr;
 	q->input_size = 0;
 	q->sent_certificate = q->certificate_untried = false;
 }
@@ -51,16 +51,16 @@ static enum rc qnetd_fail(struct qnetd *q, enum arbiter_failure failure, const c
 	q->failure = failure;
 	(void)snprintf(q->why, sizeof(q->why), "%s", text);
 	/* The administrator may replace the certificates. */
-	if (failure == FAILURE_BAD_CERTIFICATE && q->credentials != NULL) {
+	if (failure == FAILURE_BAD_CERTIFICATE && q->credentials != nullptr) {
 		nssdb_close(q->credentials);
-		q->credentials = NULL;
+		q->credentials = nullptr;
 	}
 	return RC_IO;
 }
 
 static bool qnetd_must_end(const struct qnetd *q)
 {
-	return q->must_end != NULL && q->must_end(q->context);
+	return q->must_end != nullptr && q->must_end(q->context);
 }
 
 static uint64_t qnetd_deadline_ms(const struct qnetd *q, uint64_t round_trips)
@@ -89,7 +89,7 @@ static enum rc qnetd_wait_for(struct qnetd *q, short events, uint64_t end_ms)
 static enum rc qnetd_advance_dial(struct qnetd *q, struct dial *d)
 {
 	const struct net_hosts *hosts = &q->lookup.hosts;
-	bool persists = q->on_outage != NULL;
+	bool persists = q->on_outage != nullptr;
 	struct diagnosis cause;
 
 	if (persists || hosts->count == 0)
@@ -143,8 +143,8 @@ enum rc qnetd_send(struct qnetd *q, const struct qnet_request *request)
 {
 	uint8_t message[QNETWIRE_SIZE_MAX];
 	size_t size = qnetwire_encode(request, message);
-	ssize_t sent = q->tls != NULL ? gnutls_record_send(q->tls, message, size)
-				      : send(q->fd, message, size, MSG_NOSIGNAL);
+	ssize_t sent = q->tls != nullptr ? gnutls_record_send(q->tls, message, size)
+					 : send(q->fd, message, size, MSG_NOSIGNAL);
 
 	return sent == (ssize_t)size ? RC_OK : qnetd_lost(q);
 }
@@ -163,10 +163,11 @@ static enum rc qnetd_read(struct qnetd *q)
 {
 	uint8_t *to = q->input + q->input_size;
 	size_t room = sizeof(q->input) - q->input_size;
-	ssize_t got = q->tls != NULL ? gnutls_record_recv(q->tls, to, room) : read(q->fd, to, room);
+	ssize_t got = q->tls != nullptr ? gnutls_record_recv(q->tls, to, room)
+					: read(q->fd, to, room);
 
-	if (got < 0 && (q->tls != NULL ? gnutls_error_is_fatal((int)got) == 0
-				       : errno == EAGAIN || errno == EINTR))
+	if (got < 0 && (q->tls != nullptr ? gnutls_error_is_fatal((int)got) == 0
+					  : errno == EAGAIN || errno == EINTR))
 		return RC_AGAIN;
 	if (got <= 0)
 		return qnetd_lost(q);
@@ -226,8 +227,8 @@ static bool qnetd_is_out_of_date(const gnutls_datum_t *der)
 	if (gnutls_x509_crt_init(&certificate) < 0)
 		return false;
 	if (gnutls_x509_crt_import(certificate, der, GNUTLS_X509_FMT_DER) >= 0)
-		out_of_date = time(NULL) < gnutls_x509_crt_get_activation_time(certificate) ||
-			      time(NULL) > gnutls_x509_crt_get_expiration_time(certificate);
+		out_of_date = time(nullptr) < gnutls_x509_crt_get_activation_time(certificate) ||
+			      time(nullptr) > gnutls_x509_crt_get_expiration_time(certificate);
 	gnutls_x509_crt_deinit(certificate);
 	return out_of_date;
 }
@@ -237,7 +238,7 @@ bool qnetd_certificate_is_out_of_date(const struct qnetd *q)
 	const gnutls_datum_t *chain;
 	unsigned int count = 0;
 
-	if (q->tls == NULL)
+	if (q->tls == nullptr)
 		return false;
 	chain = gnutls_certificate_get_peers(q->tls, &count);
 	for (unsigned int i = 0; i < count; i++)
@@ -253,9 +254,9 @@ static enum rc qnetd_start_tls(struct qnetd *q, bool wants_certificate)
 	enum rc rc;
 	int error;
 
-	if (q->credentials == NULL && qdevice_options_load(&q->options, why, sizeof(why)))
+	if (q->credentials == nullptr && qdevice_options_load(&q->options, why, sizeof(why)))
 		q->credentials = nssdb_open(&q->options, wants_certificate, why, sizeof(why));
-	if (q->credentials == NULL)
+	if (q->credentials == nullptr)
 		return qnetd_fail(q, FAILURE_NO_KEY, why);
 	rc = qnetd_send(q, &(struct qnet_request){ .type = QNET_STARTTLS });
 	if (rc != RC_OK)
@@ -318,7 +319,7 @@ static enum rc qnetd_greet(struct qnetd *q)
 {
 	enum net_tls own = q->config->net.tls;
 	struct qnet_request preinit = { .type = QNET_PREINIT };
-	struct qnet_reply reply = { 0 };
+	struct qnet_reply reply = {};
 	enum rc rc;
 
 	memcpy(preinit.cluster_name, q->config->cluster_name, sizeof(preinit.cluster_name));

@@ -13,7 +13,7 @@
 struct qnetd {
 	/* The caller sets these, and `fd` to -1. All else begins as zero. */
 	const struct config *config;
-	bool (*must_end)(void *context); /* called while qnetd_open() waits; may be NULL */
+	bool (*must_end)(void *context); /* called while qnetd_open() waits; may be nullptr */
 	/* With this function, qnetd_open() does not fail while the server cannot be reached. It
 	 * reports the cause again and again, goes on trying, and follows a changed address. A
 	 * thread may then use this struct until the process ends. */
@@ -27,7 +27,7 @@ struct qnetd {
 	struct lookup lookup;
 	struct qdevice_options options;		      /* read with the credentials */
 	gnutls_certificate_credentials_t credentials; /* kept until a login fails */
-	gnutls_session_t tls;			      /* NULL without TLS */
+	gnutls_session_t tls;			      /* nullptr without TLS */
 	bool sent_certificate;
 	bool certificate_untried; /* the server has sent nothing since the handshake */
 	uint8_t input[QNETWIRE_SIZE_MAX];
@@ -36,7 +36,7 @@ struct qnetd {
 
 /* End the present connection, make a new one, and agree on TLS.
  * returns: RC_OK | RC_IO, with `failure` and `why` | RC_GONE: must_end() was true. */
-RC_MUST_CHECK enum rc qnetd_open(struct qnetd *q);
+enum rc qnetd_open(struct qnetd *q);
 /* Whether a certificate that the server has sent has expired, or is not valid yet. */
 bool qnetd_certificate_is_out_of_date(const struct qnetd *q);
 /* Data that the server has not got yet is dropped. */
@@ -45,11 +45,10 @@ void qnetd_close(struct qnetd *q);
 int qnetd_detach(struct qnetd *q);
 
 /* returns: RC_OK | RC_IO: the connection is closed. */
-RC_MUST_CHECK enum rc qnetd_send(struct qnetd *q, const struct qnet_request *request);
+enum rc qnetd_send(struct qnetd *q, const struct qnet_request *request);
 /* returns: RC_OK | RC_AGAIN: wait until `fd` is readable | RC_IO: the connection is closed. */
-RC_MUST_CHECK enum rc qnetd_receive(struct qnetd *q, struct qnet_reply *reply);
+enum rc qnetd_receive(struct qnetd *q, struct qnet_reply *reply);
 /* Send a request, and wait for the next message.  returns: as qnetd_open(). */
-RC_MUST_CHECK enum rc qnetd_ask(struct qnetd *q, const struct qnet_request *request,
-				struct qnet_reply *reply);
+enum rc qnetd_ask(struct qnetd *q, const struct qnet_request *request, struct qnet_reply *reply);
 
 #endif

@@ -36,19 +36,19 @@ static const char *witness_find_arbiter(struct witness_address *a)
 {
 	const struct witness_address given = *a;
 	const struct config *c = access_config();
-	const char *key = NULL;
+	const char *key = nullptr;
 	struct witness_address b;
 
-	for (uint32_t i = 0; c != NULL && i < c->policy.arbiter_count; i++) {
-		if (witnessaddr_parse(c->arbiter[i].device, &b) != NULL ||
+	for (uint32_t i = 0; c != nullptr && i < c->policy.arbiter_count; i++) {
+		if (witnessaddr_parse(c->arbiter[i].device, &b) != nullptr ||
 		    !witness_same_machine(&given, &b) ||
-		    (key != NULL && strcmp(given.export, b.export) != 0))
+		    (key != nullptr && strcmp(given.export, b.export) != 0))
 			continue;
 		key = c->arbiter[i].key;
 		a->host_count = b.host_count;
 		memcpy(a->host, b.host, sizeof(a->host));
 	}
-	return key != NULL ? key : "";
+	return key != nullptr ? key : "";
 }
 
 static enum rc witness_access_open(struct access *io, const char *path, enum access_mode mode)
@@ -60,7 +60,7 @@ static enum rc witness_access_open(struct access *io, const char *path, enum acc
 		[ACCESS_REPLACE] = EXPORT_INIT_FORCE,
 	};
 	char flaw[KEYFILE_WHY_SIZE];
-	struct net_hosts hosts = { 0 };
+	struct net_hosts hosts = {};
 	struct credentials credentials;
 	struct witness_address a;
 	struct export_name name = { .role = roles[mode] };
@@ -76,7 +76,7 @@ static enum rc witness_access_open(struct access *io, const char *path, enum acc
 
 	if (in_use)
 		return access_fail(RC_IO, FAILURE_OTHER, "only one witness can be open at a time");
-	if (why != NULL)
+	if (why != nullptr)
 		return access_fail(RC_SYNTAX, FAILURE_OTHER, why);
 	if (a.export[0] == 0)
 		return access_fail(RC_SYNTAX, FAILURE_OTHER,
@@ -97,20 +97,18 @@ static enum rc witness_access_open(struct access *io, const char *path, enum acc
 	return RC_OK;
 }
 
-static void witness_access_close(struct access *io)
+static void witness_access_close(struct access *)
 {
-	(void)io;
 	witness_close(&connection);
 	in_use = false;
 }
 
-static enum rc witness_access_transfer(const struct access *io, struct transfer t, bool writing)
+static enum rc witness_access_transfer(const struct access *, struct transfer t, bool writing)
 {
 	int part = writing ? REQUEST_WRITE : REQUEST_READ;
 	enum rc rc;
 
-	(void)io;
-	if (connection.nbd == NULL)
+	if (connection.nbd == nullptr)
 		return RC_IO;
 	rc = witness_transfer(&connection, part, t,
 			      WITNESS_REPLY_MS + WITNESS_REPLY_LOGINS * login_ms);
@@ -121,17 +119,16 @@ static enum rc witness_access_transfer(const struct access *io, struct transfer 
 
 /* returns: the line of this node's key. Certificates are not copied. */
 static const char *witness_key_text(const struct arbiter_config *a, enum access_file file,
-				    access_loader *load)
+				    access_loader *)
 {
 	char why[KEYFILE_WHY_SIZE], line[KEYFILE_LINE_SIZE];
 	struct witness_address address;
 	struct credentials own;
 
-	(void)load;
-	if (file != ACCESS_KEY || witnessaddr_parse(a->device, &address) != NULL || !address.tls)
-		return NULL;
+	if (file != ACCESS_KEY || witnessaddr_parse(a->device, &address) != nullptr || !address.tls)
+		return nullptr;
 	if (!credentials_load(&own, CREDENTIALS_DIR, a->key, &address, why) || own.key.size == 0)
-		return NULL;
+		return nullptr;
 	keyfile_format(&own.key, line);
 	return strdup(line);
 }
@@ -141,7 +138,7 @@ static bool witness_key_path(const char *device, enum access_file file, const ch
 {
 	struct witness_address a;
 
-	if (file != ACCESS_KEY || witnessaddr_parse(device, &a) != NULL)
+	if (file != ACCESS_KEY || witnessaddr_parse(device, &a) != nullptr)
 		return false;
 	(void)snprintf(path, ACCESS_PATH_SIZE, "%s/%s.psk", dir, a.host[0]);
 	return true;
@@ -151,7 +148,7 @@ static bool witness_key_source(const char *device, struct access_key_source *s)
 {
 	struct witness_address a;
 
-	if (witnessaddr_parse(device, &a) != NULL || !a.tls)
+	if (witnessaddr_parse(device, &a) != nullptr || !a.tls)
 		return false;
 	(void)snprintf(s->host, sizeof(s->host), "%s", a.host[0]);
 	(void)snprintf(s->path, sizeof(s->path), "/var/lib/qarb-witness/tls/cluster-%s.psk",

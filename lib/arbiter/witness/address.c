@@ -12,9 +12,9 @@ static enum address_fault witness_parse(const char *text, const char *cluster, s
 {
 	struct witness_address w;
 
-	_Static_assert(sizeof(a->host) == sizeof(w.host), "the hosts are copied as a whole");
+	static_assert(sizeof(a->host) == sizeof(w.host), "the hosts are copied as a whole");
 	a->why = witnessaddr_parse(text, &w);
-	if (a->why != NULL)
+	if (a->why != nullptr)
 		return ADDRESS_INVALID;
 	a->host_count = w.host_count;
 	memcpy(a->host, w.host, sizeof(a->host));

@@ -43,7 +43,7 @@ static bool check_certificates(const char *dir, char *why)
 			return false;
 		}
 	}
-	if (!certificate_read_expiry(path, &expiry) || expiry.time_s >= (int64_t)time(NULL))
+	if (!certificate_read_expiry(path, &expiry) || expiry.time_s >= (int64_t)time(nullptr))
 		return true;
 	(void)snprintf(why, KEYFILE_WHY_SIZE, "%s: this node's certificate expired on %s", path,
 		       expiry.date);

@@ -56,19 +56,19 @@ static const struct {
 enum arbiter_failure diagnose_handshake(const char *error, const char *fault,
 					const struct credentials *c, char *why, bool *rejected)
 {
-	enum login login = c == NULL ? ANY : c->key.size != 0 ? KEY : CERTIFICATE;
+	enum login login = c == nullptr ? ANY : c->key.size != 0 ? KEY : CERTIFICATE;
 	const char *call = strstr(error, ": "); /* the name of libnbd's function is of no use */
 
-	if (fault != NULL) {
+	if (fault != nullptr) {
 		(void)snprintf(why, WITNESS_WHY_SIZE, "the certificate of the witness %s", fault);
 		*rejected = true;
 		return FAILURE_BAD_CERTIFICATE;
 	}
 	for (size_t i = 0; i < ARRAY_SIZE(causes); i++) {
-		if (strstr(error, causes[i].part) == NULL ||
+		if (strstr(error, causes[i].part) == nullptr ||
 		    (causes[i].login != ANY && causes[i].login != login))
 			continue;
-		if (causes[i].login == ANY || c == NULL)
+		if (causes[i].login == ANY || c == nullptr)
 			(void)snprintf(why, WITNESS_WHY_SIZE, "%s", causes[i].meaning);
 		else
 			(void)snprintf(why, WITNESS_WHY_SIZE, "%s (%.150s)%s%.140s",
@@ -78,8 +78,8 @@ enum arbiter_failure diagnose_handshake(const char *error, const char *fault,
 		return causes[i].failure;
 	}
 	(void)snprintf(why, WITNESS_WHY_SIZE, "the handshake failed: %.300s",
-		       call != NULL ? call + 2 : error);
-	*rejected |= strstr(error, "gnutls") != NULL;
+		       call != nullptr ? call + 2 : error);
+	*rejected |= strstr(error, "gnutls") != nullptr;
 	return FAILURE_OTHER;
 }
 
@@ -87,8 +87,8 @@ bool diagnose_refusal(struct nbd_handle *h, char *why, bool *banned)
 {
 	static const char once[] = "refused: ", for_good[] = "refused until restart: ";
 	char *text = nbd_get_export_description(h);
-	bool last = text != NULL && strncmp(text, for_good, strlen(for_good)) == 0;
-	bool refused = last || (text != NULL && strncmp(text, once, strlen(once)) == 0);
+	bool last = text != nullptr && strncmp(text, for_good, strlen(for_good)) == 0;
+	bool refused = last || (text != nullptr && strncmp(text, once, strlen(once)) == 0);
 
 	if (refused) {
 		*banned = last;

@@ -5,7 +5,8 @@
 
 #include "arbiter/witness/witness.h"
 
-/* in: error, libnbd's text; fault, of the witness's certificate, or NULL; c, NULL without TLS.
+/* in: error, libnbd's text; fault, of the witness's certificate, or nullptr; c, nullptr without
+ * TLS.
  * out: why; rejected, set if other credentials might have been accepted. */
 enum arbiter_failure diagnose_handshake(const char *error, const char *fault,
 					const struct credentials *c, char *why, bool *rejected);

@@ -25,6 +25,6 @@ struct transfer mirror_read(struct mirror *m, struct transfer blocks);
 /* Fill the blocks from the reply to `sent`, the result of mirror_read().
  * returns: RC_OK | RC_AGAIN: the delta did not fit, so read again | RC_BADVALUE: the reply is
  * malformed, and the connection must be closed. */
-RC_MUST_CHECK enum rc mirror_take(struct mirror *m, struct transfer blocks, struct transfer sent);
+enum rc mirror_take(struct mirror *m, struct transfer blocks, struct transfer sent);
 
 #endif

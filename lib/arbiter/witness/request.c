@@ -35,15 +35,15 @@ struct exchange {
 
 void witness_close(struct witness *w)
 {
-	if (w->nbd != NULL && nbd_aio_in_flight(w->nbd) == 0 && nbd_aio_is_ready(w->nbd) == 1 &&
+	if (w->nbd != nullptr && nbd_aio_in_flight(w->nbd) == 0 && nbd_aio_is_ready(w->nbd) == 1 &&
 	    nbd_aio_disconnect(w->nbd, 0) == 0)
 		nbd_close(w->nbd);
-	else if (w->nbd != NULL)
+	else if (w->nbd != nullptr)
 		witness_abort(w->nbd);
-	if (w->exchange != NULL)
+	if (w->exchange != nullptr)
 		(void)munmap(w->exchange, sizeof(*w->exchange));
-	w->nbd = NULL;
-	w->exchange = NULL;
+	w->nbd = nullptr;
+	w->exchange = nullptr;
 }
 
 /* ---- TCP ---- */
@@ -56,7 +56,7 @@ static void set_tcp_option(const struct witness *w, int option, int value)
 /* Update what TCP knows about the path. */
 static void look_at_path(struct witness *w, uint64_t now_ms)
 {
-	struct tcp_info info = { 0 };
+	struct tcp_info info = {};
 	socklen_t size = sizeof(info);
 	int queued = 0; /* unlike tcpi_unacked, this includes what has no route */
 	uint64_t ago_ms;
@@ -68,10 +68,8 @@ static void look_at_path(struct witness *w, uint64_t now_ms)
 	w->round_trip_ms = info.tcpi_rtt / 1000;
 }
 
-static int forget_reply(void *unused, int *error)
+static int forget_reply(void *, int *)
 {
-	(void)unused;
-	(void)error;
 	return 1;
 }
 
@@ -122,10 +120,10 @@ void witness_send(struct witness *w, struct witness_request *request)
 {
 	struct exchange *x = w->exchange;
 
-	if (x == NULL) {
+	if (x == nullptr) {
 		/* A new mapping is zero, and its pages take memory only when they are used. */
-		x = mmap(NULL, sizeof(*x), PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1,
-			 0);
+		x = mmap(nullptr, sizeof(*x), PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS,
+			 -1, 0);
 		if (x == MAP_FAILED)
 			return;
 		(void)madvise(x, sizeof(*x), MADV_NOHUGEPAGE);
@@ -261,7 +259,7 @@ enum rc witness_wait(struct witness *w, uint32_t timeout_ms)
 {
 	uint64_t now_ms = clock_now_ms();
 	uint64_t end_ms = now_ms + timeout_ms;
-	enum rc rc = w->exchange != NULL ? take_replies(w) : explain_break(w, ENOMEM);
+	enum rc rc = w->exchange != nullptr ? take_replies(w) : explain_break(w, ENOMEM);
 
 	while (rc == RC_TIMEOUT) {
 		uint64_t until_ms = max_u64(min_u64(end_ms, w->exchange->probe_ms), now_ms);
@@ -282,7 +280,7 @@ enum rc witness_wait(struct witness *w, uint32_t timeout_ms)
 		witness_explain(w, cause.failure, "%s", cause.text);
 	} else if (rc == RC_GONE) {
 		witness_abort(w->nbd);
-		w->nbd = NULL;
+		w->nbd = nullptr;
 		witness_close(w);
 	} else {
 		errno = w->exchange->error;
@@ -292,7 +290,7 @@ enum rc witness_wait(struct witness *w, uint32_t timeout_ms)
 
 enum rc witness_transfer(struct witness *w, int part, struct transfer t, uint32_t timeout_ms)
 {
-	struct witness_request request = { 0 };
+	struct witness_request request = {};
 	enum rc rc;
 
 	request.part[part] = t;

@@ -66,7 +66,7 @@ void witness_resolve(const struct witness_address *a, struct net_hosts *hosts)
 /* During the TLS handshake libnbd reads from its non-blocking socket in a busy loop, with no
  * timeout. So each handshake runs in its own thread, and the socket is made blocking meanwhile. */
 struct attempt {
-	struct nbd_handle *nbd; /* NULL: not running */
+	struct nbd_handle *nbd; /* nullptr: not running */
 	bool greeting; /* TCP is established, and nbd belongs to the thread of the handshake */
 	uint64_t begun_ms;
 	pthread_t thread;
@@ -123,10 +123,10 @@ static void *run_handshake(void *context)
 		continue;
 	/* libnbd's error text is per thread, so copy it here. */
 	text = nbd_get_error();
-	(void)snprintf(a->why, sizeof(a->why), "%s", text != NULL ? text : "failed");
+	(void)snprintf(a->why, sizeof(a->why), "%s", text != nullptr ? text : "failed");
 	atomic_store(&a->done, true);
 	(void)eventfd_write(a->done_fd, 1);
-	return NULL;
+	return nullptr;
 }
 
 static bool start_thread(struct attempt *a)
@@ -153,7 +153,7 @@ static bool join_thread(struct attempt *a)
 
 	if (!done)
 		(void)shutdown(a->fd, SHUT_RDWR);
-	(void)pthread_join(a->thread, NULL);
+	(void)pthread_join(a->thread, nullptr);
 	good = done && nbd_aio_is_ready(a->nbd) == 1 && set_waiting(a->fd, false);
 	(void)close(a->fd);
 	a->greeting = false;
@@ -164,9 +164,9 @@ static void drop_attempt(struct attempt *a)
 {
 	if (a->greeting)
 		(void)join_thread(a);
-	if (a->nbd != NULL)
+	if (a->nbd != nullptr)
 		witness_abort(a->nbd);
-	a->nbd = NULL;
+	a->nbd = nullptr;
 }
 
 /* Give up the address of attempt i.  in: cause, the error after TCP was established, if any. */
@@ -214,7 +214,7 @@ static void begin_attempt(struct dial *d, uint32_t i)
 					.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV };
 	const char *address = d->params->hosts->address[i / 2];
 	struct attempt *a = &d->attempt[i];
-	struct addrinfo *to = NULL;
+	struct addrinfo *to = nullptr;
 	char port[16];
 	int error;
 
@@ -227,7 +227,7 @@ static void begin_attempt(struct dial *d, uint32_t i)
 	}
 	a->begun_ms = clock_now_ms();
 	a->nbd = nbd_create();
-	if (a->nbd == NULL || !set_options(d, a->nbd) ||
+	if (a->nbd == nullptr || !set_options(d, a->nbd) ||
 	    nbd_aio_connect(a->nbd, to->ai_addr, to->ai_addrlen) != 0 ||
 	    nbd_aio_is_dead(a->nbd) == 1) {
 		d->unreachable[i / 2] = diagnose_connect(address, nbd_get_errno());
@@ -241,7 +241,7 @@ static void begin_attempt(struct dial *d, uint32_t i)
 static void set_names(const struct witness_address *a, const char *address,
 		      struct certificate_check *check)
 {
-	_Static_assert(WITNESSADDR_HOSTS_MAX + 1 <= CERTIFICATE_NAMES_MAX, "too few names");
+	static_assert(WITNESSADDR_HOSTS_MAX + 1 <= CERTIFICATE_NAMES_MAX, "too few names");
 
 	for (uint32_t i = 0; i <= a->host_count; i++) {
 		const char *name = i < a->host_count ? a->host[i] : address;
@@ -264,7 +264,7 @@ static void begin_handshake(struct dial *d, uint32_t i)
 {
 	const char *address = d->params->hosts->address[i / 2];
 	struct attempt *a = &d->attempt[i];
-	struct tcp_info tcp = { 0 };
+	struct tcp_info tcp = {};
 	socklen_t size = sizeof(tcp);
 	int error = 0;
 
@@ -297,8 +297,8 @@ static void begin_handshake(struct dial *d, uint32_t i)
 static bool end_handshake(struct dial *d, uint32_t i)
 {
 	struct attempt *a = &d->attempt[i];
-	const struct credentials *c = d->params->address->tls ? d->params->credentials : NULL;
-	bool certificates = c != NULL && c->key.size == 0;
+	const struct credentials *c = d->params->address->tls ? d->params->credentials : nullptr;
+	bool certificates = c != nullptr && c->key.size == 0;
 	char why[WITNESS_WHY_SIZE];
 	struct diagnosis cause = { .text = why };
 	struct witness *w = d->w;
@@ -312,13 +312,13 @@ static bool end_handshake(struct dial *d, uint32_t i)
 	} else if (diagnose_refusal(a->nbd, why, &w->banned)) {
 		/* All addresses lead to the same witness, so this is the answer for all of them. */
 		cause.failure = w->banned ? FAILURE_BANNED : FAILURE_REFUSED;
-		if (strstr(why, EXPORT_DISK_UNUSED) != NULL)
+		if (strstr(why, EXPORT_DISK_UNUSED) != nullptr)
 			cause.failure = FAILURE_NOT_INITIALISED;
 		w->rejected = true;
 		d->why_of = ATTEMPTS_MAX;
 		d->end_ms = 0;
 		witness_close(&(struct witness){ .nbd = a->nbd });
-		a->nbd = NULL;
+		a->nbd = nullptr;
 	} else {
 		return true;
 	}
@@ -333,7 +333,7 @@ static bool end_handshake(struct dial *d, uint32_t i)
 static void retry_silent_addresses(struct dial *d)
 {
 	for (uint32_t i = 0; i < ATTEMPTS_MAX; i += 2) {
-		if (d->attempt[i].nbd != NULL && !d->attempt[i].greeting)
+		if (d->attempt[i].nbd != nullptr && !d->attempt[i].greeting)
 			begin_attempt(d, i + 1);
 	}
 }
@@ -347,9 +347,9 @@ static bool poll_attempts(struct dial *d)
 
 	for (uint32_t i = 0; i < ATTEMPTS_MAX; i++) {
 		struct attempt *a = &d->attempt[i];
-		bool waits = a->nbd != NULL && !a->greeting;
+		bool waits = a->nbd != nullptr && !a->greeting;
 
-		running |= a->nbd != NULL;
+		running |= a->nbd != nullptr;
 		p[i] = (struct pollfd){ .fd = waits ? nbd_aio_get_fd(a->nbd) : -1,
 					.events = POLLOUT };
 	}
@@ -359,13 +359,13 @@ static bool poll_attempts(struct dial *d)
 	for (uint32_t i = 0; i < ATTEMPTS_MAX; i++) {
 		struct attempt *a = &d->attempt[i];
 
-		if (p[i].revents != 0 && a->nbd != NULL) {
+		if (p[i].revents != 0 && a->nbd != nullptr) {
 			begin_handshake(d, i);
 		} else if (a->greeting && atomic_load(&a->done) && end_handshake(d, i)) {
 			d->w->nbd = a->nbd;
 			memcpy(d->w->address, d->params->hosts->address[i / 2],
 			       sizeof(d->w->address));
-			a->nbd = NULL;
+			a->nbd = nullptr;
 			return false;
 		}
 	}
@@ -384,7 +384,7 @@ static bool try_all(struct dial *d)
 	for (uint32_t i = 0; i < params->hosts->count; i++)
 		begin_attempt(d, 2 * i);
 	while (poll_attempts(d) && clock_now_ms() < d->end_ms) {
-		if (params->must_end != NULL && params->must_end(params->context))
+		if (params->must_end != nullptr && params->must_end(params->context))
 			return true;
 		if (params->again_ms != 0 && clock_now_ms() >= again_ms) {
 			retry_silent_addresses(d);
@@ -441,7 +441,7 @@ static bool open_descriptors(struct dial *d)
 
 int witness_fd(const struct witness *w)
 {
-	return w->nbd != NULL ? nbd_aio_get_fd(w->nbd) : -1;
+	return w->nbd != nullptr ? nbd_aio_get_fd(w->nbd) : -1;
 }
 
 static void notice_silence(int fd)
@@ -470,8 +470,8 @@ enum rc witness_connect(struct witness *w, const struct witness_params *params)
 	(void)signal(SIGPIPE, SIG_IGN);
 	w->why[0] = 0;
 	w->failure = FAILURE_NONE;
-	w->nbd = NULL;
-	w->exchange = NULL;
+	w->nbd = nullptr;
+	w->exchange = nullptr;
 	w->role = params->name->role;
 	w->storage = STORAGE_WORKS;
 	w->in_memory = w->is_saved = false;
@@ -480,7 +480,7 @@ enum rc witness_connect(struct witness *w, const struct witness_params *params)
 		ending = try_all(&d);
 	else
 		witness_explain(w, FAILURE_OTHER, "cannot connect: %s", strerror(errno));
-	if (w->nbd == NULL)
+	if (w->nbd == nullptr)
 		explain_failure(&d);
 	for (uint32_t i = 0; i < ATTEMPTS_MAX; i++)
 		drop_attempt(&d.attempt[i]);
@@ -488,7 +488,7 @@ enum rc witness_connect(struct witness *w, const struct witness_params *params)
 		(void)close(d.done_fd);
 	if (d.key_fd >= 0)
 		(void)close(d.key_fd);
-	if (w->nbd == NULL)
+	if (w->nbd == nullptr)
 		return ending ? RC_GONE : RC_NOTFOUND;
 	notice_silence(witness_fd(w));
 	return RC_OK;

@@ -47,7 +47,7 @@ struct witness_params {
 	 * only retransmit after seconds. 0: no additional attempts. */
 	uint32_t again_ms;
 	bool slow; /* with again_ms: allow for a round trip of seconds */
-	/* Called while waiting; returns true to abort. May be NULL. */
+	/* Called while waiting; returns true to abort. May be nullptr. */
 	bool (*must_end)(void *context);
 	void *context;
 };
@@ -56,7 +56,7 @@ struct exchange;
 struct nbd_handle;
 
 struct witness {
-	struct nbd_handle *nbd;	      /* NULL: not connected */
+	struct nbd_handle *nbd;	      /* nullptr: not connected */
 	char why[WITNESS_WHY_SIZE];   /* error message of the last call */
 	enum arbiter_failure failure; /* its code */
 	bool heard;		      /* while connecting: a server answered, even if it refused */
@@ -68,15 +68,15 @@ struct witness {
 	enum storage_state storage; /* as the last replies have shown it */
 	bool in_memory;		    /* likewise: the disk does not depend on that storage */
 	bool is_saved;		    /* a reply on this connection has shown the opposite */
-	struct exchange *exchange;  /* NULL until the first request */
+	struct exchange *exchange;  /* nullptr until the first request */
 	uint32_t round_trip_ms;	    /* as TCP measured it on the last connection that was used */
 	uint64_t alive_ms; /* while a request waits: when TCP last showed that the path works */
 	uint64_t no_route_ms[NET_ADDRESSES_MAX]; /* until when silence means "no route" */
 };
 
 /* Set w->failure and w->why. */
-void witness_explain(struct witness *w, enum arbiter_failure failure, const char *format, ...)
-	__attribute__((format(printf, 3, 4)));
+[[gnu::format(printf, 3, 4)]]
+void witness_explain(struct witness *w, enum arbiter_failure failure, const char *format, ...);
 
 /* As hosts_resolve(). */
 void witness_resolve(const struct witness_address *a, struct net_hosts *hosts);
@@ -84,7 +84,7 @@ void witness_resolve(const struct witness_address *a, struct net_hosts *hosts);
 /* Try all addresses at once, and keep the one that answers first.
  * returns: RC_OK | RC_NOTFOUND: no address answers, or the witness refuses | RC_GONE: this
  * process must exit. */
-RC_MUST_CHECK enum rc witness_connect(struct witness *w, const struct witness_params *params);
+enum rc witness_connect(struct witness *w, const struct witness_params *params);
 void witness_close(struct witness *w);
 /* returns: the socket, or -1 without a connection. */
 int witness_fd(const struct witness *w);
@@ -108,12 +108,11 @@ void witness_send(struct witness *w, struct witness_request *request);
 
 /* returns: RC_OK: the witness has replied, see request->rc | RC_TIMEOUT: not yet | RC_GONE: the
  * connection is closed, but the data may still reach the witness. */
-RC_MUST_CHECK enum rc witness_wait(struct witness *w, uint32_t timeout_ms);
+enum rc witness_wait(struct witness *w, uint32_t timeout_ms);
 
 /* Send a request of one part, and wait for it.
  * returns: as witness_wait(), with the result of the part in place of RC_OK. errno explains RC_IO.
  * After RC_TIMEOUT the connection must be closed. */
-RC_MUST_CHECK enum rc witness_transfer(struct witness *w, int part, struct transfer t,
-				       uint32_t timeout_ms);
+enum rc witness_transfer(struct witness *w, int part, struct transfer t, uint32_t timeout_ms);
 
 #endif

@@ -39,12 +39,12 @@ bool cibdevice_is(xmlHashTable *ids, const xmlNode *rsc)
 
 static const char *cibdevice_parameter(const struct cibdevice *d, const char *name)
 {
-	return cibxml_setting(d->ids, d->rsc, "instance_attributes", name, NULL);
+	return cibxml_setting(d->ids, d->rsc, "instance_attributes", name, nullptr);
 }
 
 static const char *cibdevice_meta(const struct cibdevice *d, const char *name)
 {
-	return cibxml_meta(d->ids, d->configuration, d->rsc, name, NULL);
+	return cibxml_meta(d->ids, d->configuration, d->rsc, name, nullptr);
 }
 
 bool cibdevice_has_agent(const struct cibdevice *d, const char *type)
@@ -68,7 +68,7 @@ enum cibdevice_effect cibdevice_effect_of(const struct cibdevice *d)
 	/* With this parameter, fence_qarb takes a silent node for dead. */
 	const char *unsafe = cibdevice_parameter(d, "unsafe_silence");
 
-	if (unsafe != NULL && cibvalue_truth(unsafe) != 0)
+	if (unsafe != nullptr && cibvalue_truth(unsafe) != 0)
 		return CIBDEVICE_LEAVES_RUNNING;
 	if (cibvalue_is(cibdevice_meta(d, "provides"), "unfencing"))
 		return CIBDEVICE_LEAVES_RUNNING;
@@ -87,8 +87,8 @@ static bool cibdevice_has_rule_for(const struct cibdevice *d, const char *kind, 
 		for (CIBXML_EACH(n, owners[i], kind)) {
 			const xmlNode *set = cibxml_resolve(d->ids, n);
 
-			if (cibxml_child(set, "rule") != NULL &&
-			    cibxml_pair_in_set(d->ids, set, name) != NULL)
+			if (cibxml_child(set, "rule") != nullptr &&
+			    cibxml_pair_in_set(d->ids, set, name) != nullptr)
 				return true;
 		}
 	}
@@ -107,10 +107,11 @@ static bool cibdevice_is_name(const char *text, size_t length, const char *name)
 static bool cibdevice_list_has(const char *list, const char *name)
 {
 	/* The fencer takes a list with one of these words for an agent's error message. */
-	if (list == NULL || strstr(list, "invalid") != NULL || strstr(list, "variable") != NULL)
+	if (list == nullptr || strstr(list, "invalid") != nullptr ||
+	    strstr(list, "variable") != nullptr)
 		return false;
 	for (const char *at = list; *at != 0; at++) {
-		bool after_separator = at == list || strchr(" \t\r\n,;", at[-1]) != NULL;
+		bool after_separator = at == list || strchr(" \t\r\n,;", at[-1]) != nullptr;
 		bool after_escape = at - list >= 2 && strncmp(at - 2, "\\n", 2) == 0;
 
 		if ((after_separator || after_escape) &&
@@ -124,7 +125,7 @@ static bool cibdevice_list_has(const char *list, const char *name)
  * The fencer also accepts a port as the name of a node. */
 static bool cibdevice_map_has(const char *map, const char *name)
 {
-	while (map != NULL && *map != 0) {
+	while (map != nullptr && *map != 0) {
 		size_t entry = strcspn(map, "; \t"), key = strcspn(map, ":=");
 		bool valid = key != 0 && key + 1 < entry;
 
@@ -148,8 +149,8 @@ enum cibdevice_answer cibdevice_covers(const struct cibdevice *d, const char *no
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
 		if (cibdevice_has_rule_for(d, "instance_attributes", names[i]))
 			return CIBDEVICE_UNCHECKED;
-	if (check == NULL)
-		check = list != NULL || map != NULL ? "static-list" : "dynamic-list";
+	if (check == nullptr)
+		check = list != nullptr || map != nullptr ? "static-list" : "dynamic-list";
 	if (cibvalue_is(check, "none"))
 		return CIBDEVICE_YES;
 	if (cibvalue_is(check, "dynamic-list") || cibvalue_is(check, "status"))

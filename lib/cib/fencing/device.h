@@ -26,7 +26,7 @@ struct cibdevice {
 	const xmlNode *rsc;
 };
 
-/* in: rsc, any element or NULL. */
+/* in: rsc, any element or nullptr. */
 bool cibdevice_is(xmlHashTable *ids, const xmlNode *rsc);
 bool cibdevice_has_agent(const struct cibdevice *d, const char *type);
 bool cibdevice_is_disabled(const struct cibdevice *d);

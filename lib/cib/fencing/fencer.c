@@ -25,7 +25,7 @@ static const char *cibfencer_name(const xmlNode *node)
 
 static bool cibfencer_is_off(const char *timeout)
 {
-	return timeout == NULL || (timeout[0] != '-' && cibvalue_ms(timeout) <= 0);
+	return timeout == nullptr || (timeout[0] != '-' && cibvalue_ms(timeout) <= 0);
 }
 
 bool cibfencer_has_watchdog(xmlHashTable *ids, const xmlNode *configuration)
@@ -55,10 +55,10 @@ static enum cibdevice_answer cibfencer_has_executor(const struct cibfencer_quest
 	enum cibdevice_answer best = CIBDEVICE_NO;
 
 	for (CIBXML_EACH(node, q->target->parent, "node")) {
-		if (node == q->target || cibfencer_name(node) == NULL ||
+		if (node == q->target || cibfencer_name(node) == nullptr ||
 		    cibxml_has(node, "type", "remote"))
 			continue;
-		if (q->works == NULL || q->works(d, node, q->user))
+		if (q->works == nullptr || q->works(d, node, q->user))
 			best = max_u32(best, cibdevice_is_allowed(d, cibfencer_name(node)));
 		if (best == CIBDEVICE_YES)
 			break;
@@ -66,7 +66,7 @@ static enum cibdevice_answer cibfencer_has_executor(const struct cibfencer_quest
 	return best;
 }
 
-/* in: rsc, any element or NULL. */
+/* in: rsc, any element or nullptr. */
 static struct method cibfencer_device(const struct cibfencer_question *q, const xmlNode *rsc)
 {
 	const struct cibdevice d = { q->ids, q->configuration, rsc };
@@ -109,9 +109,9 @@ bool cibfencer_uses_level(const struct cibfencer_question *q, const xmlNode *lev
 		return false;
 	if (cibfencer_has_named_level(level->parent, name))
 		return cibxml_has(level, "target", name);
-	if (pattern != NULL)
+	if (pattern != nullptr)
 		return cibvalue_matches(name, pattern);
-	if (attribute == NULL)
+	if (attribute == nullptr)
 		return cibvalue_is(cibxml_attribute(level, "target"), name);
 	return cibxml_has(level, "target-value",
 			  cibxml_property(q->target, "instance_attributes", attribute));
@@ -125,7 +125,7 @@ static bool cibfencer_same_selector(const xmlNode *a, const xmlNode *b)
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		const char *value = cibxml_attribute(a, names[i]);
 
-		if (value != NULL && !cibxml_has(b, names[i], value))
+		if (value != nullptr && !cibxml_has(b, names[i], value))
 			return false;
 	}
 	return true;
@@ -135,7 +135,7 @@ static bool cibfencer_same_selector(const xmlNode *a, const xmlNode *b)
 static void cibfencer_require(const struct cibfencer_question *q, const char *list,
 			      struct method *level)
 {
-	while (list != NULL && list[0] != 0) {
+	while (list != nullptr && list[0] != 0) {
 		size_t length = strcspn(list, ",");
 		char id[CIBSERVICES_ID_SIZE];
 		struct method m;
@@ -200,7 +200,7 @@ struct cibfencer_verdict cibfencer_judge(const struct cibfencer_question *q)
 	}
 	if (has_levels)
 		return v;
-	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n))
+	for (const xmlNode *n = resources; n != nullptr; n = cibxml_walk(resources, n))
 		cibfencer_count(&v, cibfencer_device(q, n));
 	cibfencer_count(&v, cibfencer_watchdog(q));
 	return v;
@@ -212,5 +212,5 @@ const char *cibfencer_doubt(enum cibdevice_answer answer)
 		return "that depends on rules, on scores, or on levels with different targets";
 	if (answer == CIBDEVICE_IF_LISTED)
 		return "only its device knows which nodes it can fence";
-	return NULL;
+	return nullptr;
 }

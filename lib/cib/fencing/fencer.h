@@ -28,7 +28,7 @@ struct cibfencer_verdict cibfencer_judge(const struct cibfencer_question *q);
 bool cibfencer_uses_level(const struct cibfencer_question *q, const xmlNode *level);
 /* Does a timeout of sbd's watchdog stand in for a device? */
 bool cibfencer_has_watchdog(xmlHashTable *ids, const xmlNode *configuration);
-/* returns: why an answer is neither yes nor no, for people; otherwise NULL. */
+/* returns: why an answer is neither yes nor no, for people; otherwise nullptr. */
 const char *cibfencer_doubt(enum cibdevice_answer answer);
 
 #endif

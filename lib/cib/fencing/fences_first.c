@@ -22,7 +22,7 @@ static bool value_is_false(const char *value)
 /* A negative timeout means that Pacemaker derives it from that of sbd. */
 static bool value_is_timeout(const char *value)
 {
-	return strpbrk(value, "123456789") != NULL;
+	return strpbrk(value, "123456789") != nullptr;
 }
 
 static bool value_needs_no_fencing(const char *value)
@@ -38,23 +38,23 @@ static bool may_be(const struct reading *r, const xmlNode *owner, const char *ki
 	for (CIBXML_EACH(set, owner, kind)) {
 		const xmlNode *pair = cibxml_pair_in_set(r->ids, cibxml_resolve(r->ids, set), name);
 
-		if (pair != NULL && test(cibxml_attribute(pair, "value")))
+		if (pair != nullptr && test(cibxml_attribute(pair, "value")))
 			return true;
 	}
 	return false;
 }
 
-/* returns: the name under which the property may have such a value, or NULL. */
+/* returns: the name under which the property may have such a value, or nullptr. */
 static const char *property_may_be(const struct reading *r, const char *property, value_test *test)
 {
 	const xmlNode *all = cibxml_child(r->configuration, "crm_config");
 	const char *name = cibproperty_get(r->ids, r->configuration, property).name;
 
-	return may_be(r, all, "cluster_property_set", name, test) ? name : NULL;
+	return may_be(r, all, "cluster_property_set", name, test) ? name : nullptr;
 }
 
 /* With this timeout, Pacemaker falls back on sbd's watchdog even if there are devices.
- * returns: the name under which it is set, or NULL. */
+ * returns: the name under which it is set, or nullptr. */
 static const char *watchdog_timeout(const struct reading *r)
 {
 	return property_may_be(r, "stonith-watchdog-timeout", value_is_timeout);
@@ -69,7 +69,7 @@ static bool fences_first_is_enabled(const struct reading *r)
 	for (size_t i = 0; i < ARRAY_SIZE(needed); i++) {
 		const char *name = property_may_be(r, needed[i], value_is_false);
 
-		if (name == NULL)
+		if (name == nullptr)
 			continue;
 		(void)snprintf(r->reason, FENCES_FIRST_REASON_SIZE, "%s is false", name);
 		return false;
@@ -83,15 +83,15 @@ static bool properties_hold(const struct reading *r)
 
 	if (!fences_first_is_enabled(r))
 		return false;
-	if (timeout != NULL)
+	if (timeout != nullptr)
 		(void)snprintf(r->reason, FENCES_FIRST_REASON_SIZE,
 			       "%s is set, so fencing may rely on the loss of quorum", timeout);
-	return timeout == NULL;
+	return timeout == nullptr;
 }
 
 static bool is_cluster_node(const xmlNode *node)
 {
-	return cibxml_attribute(node, "uname") != NULL && !cibxml_has(node, "type", "remote");
+	return cibxml_attribute(node, "uname") != nullptr && !cibxml_has(node, "type", "remote");
 }
 
 static struct cibfencer_verdict fences_first_judge(const struct reading *r, const xmlNode *node)
@@ -149,7 +149,7 @@ static bool starts_unfenced(const struct reading *r, const xmlNode *rsc)
 	for (; !cibxml_is(rsc, "resources"); rsc = rsc->parent) {
 		if (waives_fencing(r, rsc) || waives_fencing(r, cibxml_template(r->ids, rsc)))
 			return true;
-		if (cibxml_setting(r->ids, rsc, "meta_attributes", "requires", NULL) != NULL)
+		if (cibxml_setting(r->ids, rsc, "meta_attributes", "requires", nullptr) != nullptr)
 			return false;
 	}
 	return waives_fencing(r, cibxml_child(r->configuration, "rsc_defaults"));
@@ -159,10 +159,10 @@ static bool resources_hold(const struct reading *r)
 {
 	const xmlNode *resources = cibxml_child(r->configuration, "resources");
 
-	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
+	for (const xmlNode *n = resources; n != nullptr; n = cibxml_walk(resources, n)) {
 		const char *id = cibxml_id(n);
 
-		if (id == NULL || (!cibxml_is(n, "primitive") && !cibxml_is(n, "bundle")))
+		if (id == nullptr || (!cibxml_is(n, "primitive") && !cibxml_is(n, "bundle")))
 			continue;
 		if (cibdevice_is(r->ids, n) || !starts_unfenced(r, n))
 			continue;
@@ -180,7 +180,7 @@ bool fences_first_leaves_running(xmlHashTable *ids, const xmlNode *configuration
 	for (CIBXML_EACH(node, cibxml_child(configuration, "nodes"), "node"))
 		if (is_cluster_node(node) && fences_first_judge(&r, node).may_leave_running)
 			return true;
-	return watchdog_timeout(&r) != NULL;
+	return watchdog_timeout(&r) != nullptr;
 }
 
 static bool is_sbd_device(const xmlNode *n)
@@ -192,7 +192,7 @@ bool fences_first_has_diskless_sbd(xmlHashTable *ids, const xmlNode *configurati
 {
 	const xmlNode *resources = cibxml_child(configuration, "resources");
 
-	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n))
+	for (const xmlNode *n = resources; n != nullptr; n = cibxml_walk(resources, n))
 		if (is_sbd_device(n))
 			return false;
 	return cibvalue_truth(cibproperty_get(ids, configuration, "have-watchdog").value) == 1;
@@ -204,7 +204,7 @@ static bool fences_first_waits_for_sbd(const struct reading *r)
 {
 	const xmlNode *resources = cibxml_child(r->configuration, "resources");
 
-	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
+	for (const xmlNode *n = resources; n != nullptr; n = cibxml_walk(resources, n)) {
 		const struct cibdevice d = { r->ids, r->configuration, n };
 
 		if (!cibdevice_is(r->ids, n) || is_sbd_device(n) ||
@@ -227,7 +227,7 @@ static uint32_t fences_first_watchdog_wait_s(const struct reading *r, const char
 		/* A value that is negative or no duration gives 0. */
 		long long value_s = cibvalue_ms(cibxml_attribute(pair, "value")) / 1000;
 
-		if (pair != NULL && value_s < least_s)
+		if (pair != nullptr && value_s < least_s)
 			least_s = value_s;
 	}
 	return (uint32_t)least_s;
@@ -241,8 +241,8 @@ static void read_sbd(struct reading r, struct fences_first *result)
 
 	r.reason = unused;
 	result->waits_for_sbd = fences_first_waits_for_sbd(&r);
-	result->has_watchdog_wait = name != NULL;
-	if (name != NULL)
+	result->has_watchdog_wait = name != nullptr;
+	if (name != nullptr)
 		result->watchdog_wait_s = fences_first_watchdog_wait_s(&r, name);
 }
 
@@ -260,13 +260,13 @@ static const char *fences_first_hang_obstacle(const struct reading *r, bool leav
 
 struct fences_first fences_first_decide(const char *path)
 {
-	struct fences_first result = { 0 };
+	struct fences_first result = {};
 	xmlNode *cib = cibxml_read(path);
 	struct reading r = { .configuration = cibxml_child(cib, "configuration"),
 			     .reason = result.reason };
 
 	r.ids = cibxml_index(r.configuration);
-	result.known = cibxml_is(cib, "cib") && r.configuration != NULL && r.ids != NULL;
+	result.known = cibxml_is(cib, "cib") && r.configuration != nullptr && r.ids != nullptr;
 	if (result.known)
 		result.fences_first = properties_hold(&r) && nodes_hold(&r) && resources_hold(&r);
 	else
@@ -278,7 +278,7 @@ struct fences_first fences_first_decide(const char *path)
 	if (result.known)
 		(void)snprintf(result.hang_obstacle, FENCES_FIRST_REASON_SIZE, "%s",
 			       fences_first_hang_obstacle(&r, result.leaves_running));
-	xmlHashFree(r.ids, NULL);
+	xmlHashFree(r.ids, nullptr);
 	cibxml_free(cib);
 	return result;
 }

@@ -3,7 +3,6 @@
 #ifndef QARB_CIB_FENCING_FENCES_FIRST_H
 #define QARB_CIB_FENCING_FENCES_FIRST_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Pacemaker saves its CIB here after each change of the configuration. */

@@ -17,25 +17,25 @@ struct drbd_view {
 };
 
 /* This command is the same for DRBD 8.4 and 9, and needs no privilege, lock or configuration file.
- * returns: the status of all resources, which the caller frees; or NULL. */
+ * returns: the status of all resources, which the caller frees; or nullptr. */
 static char *cibdrbd_read_status(void)
 {
-	static const char *const argv[] = { "drbdsetup", "status", NULL };
+	static const char *const argv[] = { "drbdsetup", "status", nullptr };
 
 	return child_output_of(argv, CIBDRBD_TIMEOUT_MS);
 }
 
 /* Each resource has a paragraph that begins with its name.
- * returns: the rest of that paragraph, which the caller frees; or NULL. */
+ * returns: the rest of that paragraph, which the caller frees; or nullptr. */
 static char *cibdrbd_paragraph(const char *status, const char *name)
 {
-	for (const char *end; (end = strstr(status, "\n\n")) != NULL; status = end + 2) {
+	for (const char *end; (end = strstr(status, "\n\n")) != nullptr; status = end + 2) {
 		size_t length = strcspn(status, " \n");
 
 		if (length == strlen(name) && strncmp(status, name, length) == 0)
 			return strndup(status + length, (size_t)(end - status) - length);
 	}
-	return NULL;
+	return nullptr;
 }
 
 /* This node comes first. A node's role precedes its disks. A peer that is not connected has only
@@ -43,14 +43,14 @@ static char *cibdrbd_paragraph(const char *status, const char *name)
 static struct drbd_view cibdrbd_parse(const char *status, const char *name)
 {
 	char *paragraph = cibdrbd_paragraph(status, name), *rest = paragraph;
-	struct drbd_view v = { 0 };
+	struct drbd_view v = {};
 	bool on_primary = false;
 
-	while (rest != NULL) {
+	while (rest != nullptr) {
 		char *value = strsep(&rest, " \n");
 		const char *key = strsep(&value, ":");
 
-		if (value == NULL)
+		if (value == nullptr)
 			continue;
 		if (cibvalue_is(key, "role")) {
 			on_primary = cibvalue_is(value, "Primary");
@@ -82,13 +82,13 @@ static bool cibdrbd_is_stale(const struct drbd_view *v, enum role own_role)
 }
 
 /* A single instance, such as a stacked one, replicates to another cluster.
- * returns: DRBD's name for a resource that has one primary and another copy, or NULL. */
+ * returns: DRBD's name for a resource that has one primary and another copy, or nullptr. */
 static const char *cibdrbd_name(const struct cibrunning *live, const xmlNode *rsc)
 {
 	if (!cibscore_is_drbd(&live->c, rsc) || cibrunning_count(live, rsc, ROLE_PROMOTED) != 1 ||
 	    cibrunning_count(live, rsc, ROLE_STARTED) < 2)
-		return NULL;
-	return cibxml_setting(live->c.ids, rsc, "instance_attributes", "drbd_resource", NULL);
+		return nullptr;
+	return cibxml_setting(live->c.ids, rsc, "instance_attributes", "drbd_resource", nullptr);
 }
 
 /* The primary knows about all copies. Any other node can speak only for itself. */
@@ -118,18 +118,18 @@ static bool cibdrbd_is_unseen(const struct cibrunning *live, const xmlNode *rsc,
 uint64_t cibdrbd_mark_stale(struct cibrunning *live, uint32_t own_node_id)
 {
 	uint64_t digest = 0;
-	char *status = NULL;
+	char *status = nullptr;
 
 	for (CIBRUNNING_EACH(i, live)) {
 		const char *name = cibdrbd_name(live, i->rsc);
 		struct drbd_view view;
 		bool stale;
 
-		if (name == NULL || cibrunning_node_id(i->state) != own_node_id)
+		if (name == nullptr || cibrunning_node_id(i->state) != own_node_id)
 			continue;
 		if (digest == 0)
 			status = cibdrbd_read_status();
-		view = cibdrbd_parse(status != NULL ? status : "", name);
+		view = cibdrbd_parse(status != nullptr ? status : "", name);
 		stale = cibdrbd_is_stale(&view, i->role);
 		if (stale)
 			cibdrbd_mark(live, i);
@@ -139,7 +139,7 @@ uint64_t cibdrbd_mark_stale(struct cibrunning *live, uint32_t own_node_id)
 	for (size_t k = 0; k < live->count; k++) {
 		struct cibinstance *i = &live->instance[k];
 
-		if (i->role == ROLE_PROMOTED && cibdrbd_name(live, i->rsc) != NULL)
+		if (i->role == ROLE_PROMOTED && cibdrbd_name(live, i->rsc) != nullptr)
 			i->unseen = cibdrbd_is_unseen(live, i->rsc, own_node_id);
 	}
 	return digest;
@@ -150,14 +150,14 @@ bool cibdrbd_borrows_data(const struct cibrunning *live, uint32_t own_node_id)
 	char *status = cibdrbd_read_status();
 	bool borrows = false;
 
-	if (status == NULL)
+	if (status == nullptr)
 		return false;
 	for (CIBRUNNING_EACH(i, live)) {
 		const char *name = cibdrbd_name(live, i->rsc);
 		struct drbd_view view;
 
-		if (name == NULL || cibrunning_node_id(i->state) != own_node_id ||
-		    cibscore_data_source(&live->c, i->state, i->rsc) == NULL)
+		if (name == nullptr || cibrunning_node_id(i->state) != own_node_id ||
+		    cibscore_data_source(&live->c, i->state, i->rsc) == nullptr)
 			continue;
 		view = cibdrbd_parse(status, name);
 		borrows = borrows || (view.is_primary && view.lacks_data);

@@ -16,7 +16,7 @@ static bool cibgraph_is_fencing(const xmlNode *action)
 static bool cibgraph_is_ready(const xmlNode *synapse, xmlHashTable *done)
 {
 	for (CIBXML_EACH(trigger, cibxml_child(synapse, "inputs"), "trigger"))
-		if (cibxml_find(done, cibxml_id(cibxml_child(trigger, NULL))) == NULL)
+		if (cibxml_find(done, cibxml_id(cibxml_child(trigger, nullptr))) == nullptr)
 			return false;
 	return true;
 }
@@ -31,12 +31,13 @@ const xmlNode **cibgraph_actions(const xmlNode *graph)
 	for (CIBXML_EACH(synapse, graph, "synapse"))
 		synapses++;
 	actions = calloc(synapses + 1, sizeof(xmlNode *));
-	if (actions == NULL || done == NULL)
+	if (actions == nullptr || done == nullptr)
 		abort();
 	do {
 		done_before = xmlHashSize(done);
 		for (CIBXML_EACH(synapse, graph, "synapse")) {
-			xmlNode *action = cibxml_child(cibxml_child(synapse, "action_set"), NULL);
+			xmlNode *action = cibxml_child(cibxml_child(synapse, "action_set"),
+						       nullptr);
 
 			if (!cibgraph_is_ready(synapse, done) ||
 			    xmlHashAddEntry(done, (const xmlChar *)cibxml_id(action), action) != 0)
@@ -46,7 +47,7 @@ const xmlNode **cibgraph_actions(const xmlNode *graph)
 				actions[count++] = action;
 		}
 	} while (xmlHashSize(done) != done_before);
-	xmlHashFree(done, NULL);
+	xmlHashFree(done, nullptr);
 	return actions;
 }
 
@@ -89,7 +90,7 @@ static xmlNode *cibgraph_section(xmlNode *parent, const char *name)
 {
 	xmlNode *section = cibxml_child(parent, name);
 
-	return section != NULL ? section : cibxml_add(parent, name, NULL);
+	return section != nullptr ? section : cibxml_add(parent, name, nullptr);
 }
 
 static xmlNode *cibgraph_node_state(xmlNode *cib, const xmlNode *action)
@@ -98,7 +99,7 @@ static xmlNode *cibgraph_node_state(xmlNode *cib, const xmlNode *action)
 	xmlNode *status = cibgraph_section(cib, "status"), *added;
 
 	for (CIBXML_EACH(state, status, "node_state"))
-		if (name != NULL && cibvalue_is(cibxml_attribute(state, "uname"), name))
+		if (name != nullptr && cibvalue_is(cibxml_attribute(state, "uname"), name))
 			return state;
 	added = cibxml_add(status, "node_state", cibxml_attribute(action, "on_node_uuid"));
 	cibxml_set(added, "uname", name);
@@ -124,7 +125,7 @@ static void cibgraph_add_result(xmlNode *history, const char *node, const char *
 	long long last_call = 0;
 	xmlNode *result, *next;
 
-	for (xmlNode *op = cibxml_child(history, "lrm_rsc_op"); op != NULL; op = next) {
+	for (xmlNode *op = cibxml_child(history, "lrm_rsc_op"); op != nullptr; op = next) {
 		long long call = cibvalue_number(cibxml_attribute(op, "call-id"), 0);
 
 		next = cibxml_next(op);
@@ -160,7 +161,7 @@ static void cibgraph_record_role(xmlNode *state, const xmlNode *agent, enum role
 
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		(void)xmlUnsetProp(history, (const xmlChar *)names[i]);
-		if (cibxml_attribute(agent, names[i]) != NULL)
+		if (cibxml_attribute(agent, names[i]) != nullptr)
 			cibxml_set(history, names[i], cibxml_attribute(agent, names[i]));
 	}
 	cibgraph_add_result(history, node, "stop", OCF_OK);
@@ -186,7 +187,7 @@ bool cibgraph_record_all(xmlNode *cib, const xmlNode *graph)
 	const xmlNode **actions = cibgraph_actions(graph);
 	bool changed = false;
 
-	for (size_t i = 0; actions[i] != NULL; i++) {
+	for (size_t i = 0; actions[i] != nullptr; i++) {
 		if (!cibgraph_changes(actions[i]))
 			continue;
 		cibgraph_record(cib, actions[i]);

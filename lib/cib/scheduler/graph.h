@@ -10,7 +10,7 @@
 #include "cib/xml.h"
 
 /* returns: the actions of resources and the fencings that can be run, in a valid order, and then
- * NULL. The caller frees the array. */
+ * nullptr. The caller frees the array. */
 const xmlNode **cibgraph_actions(const xmlNode *graph);
 /* returns: a word such as "start"; for a fencing, its action. */
 const char *cibgraph_task(const xmlNode *action);

@@ -41,10 +41,10 @@ void cibloss_open(struct cibloss_cluster *l, const char *text, uint32_t timeout_
 	cibrunning_open(&l->live, cibxml_parse(text));
 	cibxml_set(l->live.cib, "have-quorum", "1");
 	all = l->live.c.properties;
-	for (xmlNode *n = cibxml_walk(all, all); n != NULL; n = cibxml_walk(all, n))
+	for (xmlNode *n = cibxml_walk(all, all); n != nullptr; n = cibxml_walk(all, n))
 		if (cibxml_has(n, "name", "maintenance-mode"))
 			cibxml_set(n, "value", "false");
-	if (l->live.c.status == NULL)
+	if (l->live.c.status == nullptr)
 		l->failure = "the CIB cannot be read";
 }
 
@@ -188,7 +188,7 @@ static struct suspects cibloss_list(const struct cibloss_cluster *l, const struc
 {
 	struct suspects s = { .item = calloc(l->settled.count + 1, sizeof(struct suspect)) };
 
-	if (s.item == NULL)
+	if (s.item == nullptr)
 		abort();
 	for (enum loss_kind kind = LOSS_PROMOTED; kind != LOSS_NONE; kind--) {
 		if (kind == LOSS_INTENDED && s.count != 0)
@@ -223,14 +223,14 @@ static void cibloss_name(const struct suspects *s, char names[CIBLOSS_NAMES_SIZE
 
 /* ---- the simulations ---- */
 
-/* Advance by one transition. If that fails, a->cib becomes NULL.
+/* Advance by one transition. If that fails, a->cib becomes nullptr.
  * returns: whether the transition has changed what runs. */
 static bool cibloss_step(struct cibloss_cluster *l, struct cibrunning *a)
 {
 	xmlNode *graph = cibsimulate_plan(a->cib, l->deadline_ms, &l->failure);
 	bool changed;
 
-	if (graph == NULL) {
+	if (graph == nullptr) {
 		cibrunning_close(a);
 		return false;
 	}
@@ -250,9 +250,9 @@ void cibloss_advance(struct cibloss_cluster *l, struct cibrunning *a)
 
 void cibloss_settle(struct cibloss_cluster *l)
 {
-	if (l->settled.cib != NULL || l->failure != NULL)
+	if (l->settled.cib != nullptr || l->failure != nullptr)
 		return;
-	if (cibxml_child(cibxml_child(l->live.c.configuration, "resources"), NULL) == NULL)
+	if (cibxml_child(cibxml_child(l->live.c.configuration, "resources"), nullptr) == nullptr)
 		return;
 	cibrunning_open(&l->settled, cibxml_copy(l->live.cib));
 	cibloss_advance(l, &l->settled);
@@ -270,7 +270,7 @@ static bool cibloss_recover(struct cibloss_cluster *l, const struct cibloss_ques
 	for (int i = 0; i < CIBLOSS_TRANSITIONS_MAX; i++)
 		if (!cibloss_step(l, after) || cibloss_all_recover(l, after))
 			break;
-	return after->cib != NULL;
+	return after->cib != nullptr;
 }
 
 /* ---- the causes ---- */
@@ -311,14 +311,14 @@ static struct cibobstacle cibloss_bisect(struct cibloss_cluster *l,
 	struct cibobstacle_choice middle = *enough;
 	uint32_t too_few = 0;
 
-	while (enough->below - too_few > 1 && l->failure == NULL) {
+	while (enough->below - too_few > 1 && l->failure == nullptr) {
 		middle.below = (too_few + enough->below) / 2;
 		if (cibloss_try(l, q, s, &middle))
 			too_few = middle.below;
 		else
 			enough->below = middle.below;
 	}
-	if (l->failure == NULL)
+	if (l->failure == nullptr)
 		(void)cibloss_find_obstacles(l, q, enough->below, &found);
 	enough->below = too_few;
 	return found;
@@ -368,7 +368,7 @@ static void cibloss_explain(struct cibloss_cluster *l, const struct cibloss_ques
 			    struct suspects *s)
 {
 	struct cibobstacle_choice enough = cibloss_choose_all(l, q), found;
-	uint32_t seen[OBSTACLE_KINDS] = { 0 }, limit = CIBOBSTACLE_PICKS_MAX / OBSTACLE_KINDS;
+	uint32_t seen[OBSTACLE_KINDS] = {}, limit = CIBOBSTACLE_PICKS_MAX / OBSTACLE_KINDS;
 
 	if (l->settled.count > CIBLOSS_SMALL_CLUSTER)
 		limit = 1;
@@ -391,7 +391,7 @@ static void cibloss_explain(struct cibloss_cluster *l, const struct cibloss_ques
 			break;
 		found = enough;
 		found.below = 0;
-		if (!cibloss_try(l, q, s, &found) || l->failure != NULL)
+		if (!cibloss_try(l, q, s, &found) || l->failure != nullptr)
 			break;
 	}
 }
@@ -401,7 +401,7 @@ static void cibloss_explain(struct cibloss_cluster *l, const struct cibloss_ques
 static struct cibloss cibloss_unknown(const struct cibloss_cluster *l,
 				      const struct cibloss_question *q)
 {
-	struct cibloss r = { 0 };
+	struct cibloss r = {};
 	struct cibobstacle first;
 
 	(void)snprintf(r.failure, sizeof(r.failure), "%s", l->failure);
@@ -415,23 +415,23 @@ static struct cibloss cibloss_unknown(const struct cibloss_cluster *l,
 struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_question *q)
 {
 	struct cibloss r = { .known = true };
-	struct cibrunning after = { 0 };
+	struct cibrunning after = {};
 
-	if (q->causes != NULL)
+	if (q->causes != nullptr)
 		q->causes->count = 0;
-	if (l->live.c.status == NULL)
+	if (l->live.c.status == nullptr)
 		return cibloss_unknown(l, q);
 	cibloss_settle(l);
 	if (!cibloss_runs_on(&l->live, &q->nodes, ROLE_STARTED) &&
 	    !cibloss_runs_on(&l->settled, &q->nodes, ROLE_STARTED))
 		return r;
-	if (l->settled.cib != NULL && cibloss_recover(l, q, &no_obstacle, &after)) {
+	if (l->settled.cib != nullptr && cibloss_recover(l, q, &no_obstacle, &after)) {
 		struct suspects s = cibloss_list(l, &after);
 
 		cibloss_count(l, q, &after, &r);
 		cibloss_name(&s, r.names);
 		cibloss_note_doubts(&l->live, &q->nodes, &r);
-		if (q->causes != NULL && r.down > r.intended)
+		if (q->causes != nullptr && r.down > r.intended)
 			cibloss_explain(l, q, &s);
 		free(s.item);
 	} else {

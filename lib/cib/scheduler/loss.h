@@ -18,7 +18,7 @@ struct cibloss_cluster {
 	struct cibrunning live;
 	struct cibrunning settled; /* empty before the first question */
 	uint64_t deadline_ms;
-	const char *failure; /* why a simulation has failed, or NULL */
+	const char *failure; /* why a simulation has failed, or nullptr */
 };
 
 /* Why services would stay down, apart from the intended ones. Each kind of obstacle that matters is
@@ -34,7 +34,7 @@ struct cibloss_causes {
 struct cibloss_question {
 	struct members nodes; /* they are lost together */
 	enum cibscore_copies copies;
-	struct cibloss_causes *causes; /* out, or NULL: they take more simulations */
+	struct cibloss_causes *causes; /* out, or nullptr: they take more simulations */
 };
 
 /* It has no pointers, so it can be sent through a pipe. */

@@ -17,8 +17,8 @@ static void cibobstacle_describe(struct cibobstacle *o, enum cibobstacle_kind ki
 				 const char *name, const char *owner)
 {
 	o->kind = kind;
-	(void)snprintf(o->name, sizeof(o->name), "%s", name != NULL ? name : "");
-	(void)snprintf(o->owner, sizeof(o->owner), "%s", owner != NULL ? owner : "");
+	(void)snprintf(o->name, sizeof(o->name), "%s", name != nullptr ? name : "");
+	(void)snprintf(o->owner, sizeof(o->owner), "%s", owner != nullptr ? owner : "");
 }
 
 /* Set the negative scores of a constraint, and of its rules and sets, to 0.
@@ -27,11 +27,11 @@ static bool cibobstacle_clear(const struct cibservices_cluster *c, xmlNode *n, c
 {
 	bool found = false;
 
-	if (!cibxml_is(n->parent, "constraints") || cibvalue_after(cibxml_id(n), prefix) == NULL)
+	if (!cibxml_is(n->parent, "constraints") || cibvalue_after(cibxml_id(n), prefix) == nullptr)
 		return false;
 	if (cibdevice_is(c->ids, cibxml_find(c->ids, cibxml_attribute(n, "rsc"))))
 		return false;
-	for (xmlNode *part = n; part != NULL; part = cibxml_walk(n, part)) {
+	for (xmlNode *part = n; part != nullptr; part = cibxml_walk(n, part)) {
 		if (cibvalue_score(cibxml_attribute(part, "score")) < 0) {
 			cibxml_set(part, "score", "0");
 			found = true;
@@ -50,7 +50,7 @@ static bool remove_ban_of(const struct cibservices_cluster *c, xmlNode *n, struc
 {
 	if (!cibobstacle_clear(c, n, prefix))
 		return false;
-	cibobstacle_describe(o, kind, cibxml_attribute(n, "rsc"), NULL);
+	cibobstacle_describe(o, kind, cibxml_attribute(n, "rsc"), nullptr);
 	return true;
 }
 
@@ -64,7 +64,7 @@ static bool remove_score(const struct cibservices_cluster *c, xmlNode *n, struct
 	if (cibservices_service_role(c, n) != ROLE_PROMOTED || !cibscore_allow(c, n))
 		return false;
 	cibobstacle_describe(o, cibscore_is_drbd(c, n) ? OBSTACLE_DRBD : OBSTACLE_SCORE,
-			     cibxml_id(cibservices_clone_of(n)), NULL);
+			     cibxml_id(cibservices_clone_of(n)), nullptr);
 	return true;
 }
 
@@ -80,14 +80,14 @@ void cibobstacle_add_reported(const struct cibservices_cluster *c, enum cibobsta
 	char ban_id[2 * CIBSERVICES_ID_SIZE];
 
 	(void)snprintf(ban_id, sizeof(ban_id), REPORTED_PREFIX "%d-%u-%s", (int)kind, node_id, id);
-	if (cibservices_child_with(constraints, "rsc_location", "id", ban_id) != NULL)
+	if (cibservices_child_with(constraints, "rsc_location", "id", ban_id) != nullptr)
 		return;
 	for (CIBXML_EACH(state, c->status, "node_state")) {
 		xmlNode *ban;
 
-		if (cibrunning_node_id(state) != node_id || cibxml_find(c->ids, id) == NULL)
+		if (cibrunning_node_id(state) != node_id || cibxml_find(c->ids, id) == nullptr)
 			continue;
-		ban = xmlNewChild(constraints, NULL, (const xmlChar *)"rsc_location", NULL);
+		ban = xmlNewChild(constraints, nullptr, (const xmlChar *)"rsc_location", nullptr);
 		cibxml_set(ban, "id", ban_id);
 		cibxml_set(ban, "rsc", id);
 		cibxml_set(ban, "node", cibxml_attribute(state, "uname"));
@@ -100,9 +100,9 @@ static bool remove_reported(const struct cibservices_cluster *c, xmlNode *n, str
 	const char *numbers = cibvalue_after(cibxml_id(n), REPORTED_PREFIX);
 	unsigned long kind;
 
-	if (numbers == NULL)
+	if (numbers == nullptr)
 		return false;
-	kind = strtoul(numbers, NULL, 10);
+	kind = strtoul(numbers, nullptr, 10);
 	if (kind >= OBSTACLE_KINDS || !cibobstacle_clear(c, n, REPORTED_PREFIX))
 		return false;
 	cibobstacle_describe(o, (enum cibobstacle_kind)kind, cibxml_attribute(n, "rsc"),
@@ -119,13 +119,12 @@ static const xmlNode *cibobstacle_owner(const xmlNode *pair)
 }
 
 /* The attribute is "fail-count-ID#OPERATION", and a clone's ID may end in ":N". */
-static bool remove_failure(const struct cibservices_cluster *c, xmlNode *n, struct cibobstacle *o)
+static bool remove_failure(const struct cibservices_cluster *, xmlNode *n, struct cibobstacle *o)
 {
 	const char *id = cibvalue_after(cibxml_attribute(n, "name"), "fail-count-");
 	const xmlNode *state;
 
-	(void)c;
-	if (id == NULL || cibvalue_score(cibxml_attribute(n, "value")) <= 0)
+	if (id == nullptr || cibvalue_score(cibxml_attribute(n, "value")) <= 0)
 		return false;
 	state = cibobstacle_owner(n);
 	cibobstacle_describe(o, OBSTACLE_FAILURE, id, cibxml_attribute(state, "uname"));
@@ -137,7 +136,7 @@ static bool remove_failure(const struct cibservices_cluster *c, xmlNode *n, stru
 	return true;
 }
 
-/* returns: Pacemaker's words for the result of a probe that bans its node, or NULL. */
+/* returns: Pacemaker's words for the result of a probe that bans its node, or nullptr. */
 static const char *cibobstacle_probe_fault(const xmlNode *op)
 {
 	static const struct {
@@ -150,29 +149,28 @@ static const char *cibobstacle_probe_fault(const xmlNode *op)
 	};
 
 	if (!cibxml_has(op, "operation", "monitor") || !cibxml_has(op, "interval", "0"))
-		return NULL;
+		return nullptr;
 	for (size_t i = 0; i < ARRAY_SIZE(faults); i++)
 		if (cibxml_has(op, "rc-code", faults[i].code))
 			return faults[i].words;
-	return NULL;
+	return nullptr;
 }
 
 /* A failed probe has no fail count. It bans the node for as long as it is in the history. */
-static bool remove_probe(const struct cibservices_cluster *c, xmlNode *n, struct cibobstacle *o)
+static bool remove_probe(const struct cibservices_cluster *, xmlNode *n, struct cibobstacle *o)
 {
-	const char *result = NULL;
+	const char *result = nullptr;
 
-	(void)c;
 	if (!cibxml_is(n, "lrm_resource"))
 		return false;
 	for (CIBXML_EACH(op, n, "lrm_rsc_op")) {
-		if (cibobstacle_probe_fault(op) == NULL)
+		if (cibobstacle_probe_fault(op) == nullptr)
 			continue;
 		result = cibobstacle_probe_fault(op);
 		cibxml_set(op, "rc-code", "7"); /* not running */
 		cibxml_set(op, "op-status", "0");
 	}
-	if (result == NULL)
+	if (result == nullptr)
 		return false;
 	cibobstacle_describe(o, OBSTACLE_PROBE, cibxml_id(n),
 			     cibxml_attribute(n->parent->parent->parent, "uname"));
@@ -186,7 +184,7 @@ static bool cibobstacle_same_value(const char *a, const char *b)
 	return cibvalue_truth(b) < 0 ? cibvalue_is(a, b) : cibvalue_truth(a) == cibvalue_truth(b);
 }
 
-static bool remove_setting(const struct cibservices_cluster *c, xmlNode *n, struct cibobstacle *o)
+static bool remove_setting(const struct cibservices_cluster *, xmlNode *n, struct cibobstacle *o)
 {
 	static const struct {
 		const char *name, *harmless;
@@ -200,7 +198,6 @@ static bool remove_setting(const struct cibservices_cluster *c, xmlNode *n, stru
 		{ "node-health-strategy", "none" },
 	};
 
-	(void)c;
 	for (size_t i = 0; i < ARRAY_SIZE(settings) && cibxml_is(n, "nvpair"); i++) {
 		const xmlNode *owner = cibobstacle_owner(n);
 		const char *node = cibxml_attribute(owner, "uname");
@@ -210,7 +207,7 @@ static bool remove_setting(const struct cibservices_cluster *c, xmlNode *n, stru
 			continue;
 		cibxml_set(n, "value", settings[i].harmless);
 		cibobstacle_describe(o, OBSTACLE_SETTING, settings[i].name,
-				     node != NULL ? node : cibxml_id(owner));
+				     node != nullptr ? node : cibxml_id(owner));
 		if (cibxml_has(n, "name", "placement-strategy"))
 			o->kind = OBSTACLE_CAPACITY;
 		return true;
@@ -223,7 +220,7 @@ static bool remove_constraint(const struct cibservices_cluster *c, xmlNode *n,
 {
 	if (!cibobstacle_clear(c, n, ""))
 		return false;
-	cibobstacle_describe(o, OBSTACLE_CONSTRAINT, cibxml_id(n), NULL);
+	cibobstacle_describe(o, OBSTACLE_CONSTRAINT, cibxml_id(n), nullptr);
 	return true;
 }
 
@@ -239,7 +236,7 @@ uint32_t cibobstacle_remove(xmlNode *cib, uint32_t limit, struct cibobstacle *la
 	memset(last, 0, sizeof(*last));
 	cibservices_open(&c, cib);
 	for (size_t i = 0; i < ARRAY_SIZE(removers); i++)
-		for (xmlNode *n = cib; n != NULL && count < limit; n = cibxml_walk(cib, n))
+		for (xmlNode *n = cib; n != nullptr && count < limit; n = cibxml_walk(cib, n))
 			count += removers[i](&c, n, last);
 	cibservices_close(&c);
 	return count;
@@ -268,14 +265,14 @@ void cibobstacle_remove_chosen(xmlNode *cib, const struct cibobstacle_choice *ch
 		return;
 	}
 	copy = cibxml_copy(cib);
-	for (xmlNode *n = copy, *twin = cib; n != NULL; n = cibxml_walk(copy, n)) {
+	for (xmlNode *n = copy, *twin = cib; n != nullptr; n = cibxml_walk(copy, n)) {
 		n->_private = twin;
 		twin = cibxml_walk(cib, twin);
 	}
 	cibservices_open(&original, cib);
 	cibservices_open(&copied, copy);
 	for (size_t i = 0; i < ARRAY_SIZE(removers); i++)
-		for (xmlNode *n = copy; n != NULL; n = cibxml_walk(copy, n))
+		for (xmlNode *n = copy; n != nullptr; n = cibxml_walk(copy, n))
 			if (removers[i](&copied, n, &o) &&
 			    cibobstacle_is_chosen(choice, number++, o.kind))
 				(void)removers[i](&original, n->_private, &o);
@@ -310,7 +307,7 @@ bool cibobstacle_is_pinned(const struct cibservices_cluster *c, const xmlNode *r
 	for (CIBXML_EACH(node, cibxml_child(c->configuration, "nodes"), "node")) {
 		const char *name = cibxml_attribute(node, "uname");
 
-		if (name != NULL && !cibxml_has(node, "type", "remote"))
+		if (name != nullptr && !cibxml_has(node, "type", "remote"))
 			count += cibobstacle_is_meant_for(c, rsc, name);
 	}
 	return count == 1;

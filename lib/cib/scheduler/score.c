@@ -12,9 +12,9 @@ void cibscore_set(xmlNode *state, const xmlNode *rsc, const char *score)
 	xmlNode *transient = cibxml_child(state, "transient_attributes");
 	xmlNode *pair = cibservices_score_in(transient, cibxml_id(rsc));
 
-	if (transient == NULL)
+	if (transient == nullptr)
 		transient = cibxml_add(state, "transient_attributes", cibxml_id(state));
-	if (pair == NULL) {
+	if (pair == nullptr) {
 		char name[sizeof("master-") + CIBSERVICES_ID_SIZE];
 
 		(void)snprintf(name, sizeof(name), "master-%s", cibxml_id(rsc));
@@ -44,8 +44,8 @@ bool cibscore_any_is_permanent(const char *path)
 	const xmlNode *nodes = cibxml_child(cibxml_child(cib, "configuration"), "nodes");
 	bool found = false;
 
-	for (const xmlNode *n = nodes; n != NULL && !found; n = cibxml_walk(nodes, n))
-		found = cibvalue_after(cibxml_attribute(n, "name"), "master-") != NULL;
+	for (const xmlNode *n = nodes; n != nullptr && !found; n = cibxml_walk(nodes, n))
+		found = cibvalue_after(cibxml_attribute(n, "name"), "master-") != nullptr;
 	cibxml_free(cib);
 	return found;
 }
@@ -59,18 +59,18 @@ const xmlNode *cibscore_data_source(const struct cibservices_cluster *c, const x
 				    const xmlNode *rsc)
 {
 	int own = cibservices_score(c, primary, cibxml_id(rsc));
-	const xmlNode *source = NULL;
+	const xmlNode *source = nullptr;
 
 	if (own <= 0 || !cibscore_is_drbd(c, rsc))
-		return NULL;
+		return nullptr;
 	for (CIBXML_EACH(state, c->status, "node_state")) {
 		if (cibservices_score(c, state, cibxml_id(rsc)) <= 10 * own)
 			continue;
-		if (source != NULL)
-			return NULL;
+		if (source != nullptr)
+			return nullptr;
 		source = state;
 	}
-	return cibrunning_is_member(source) ? source : NULL;
+	return cibrunning_is_member(source) ? source : nullptr;
 }
 
 /* in: c, the cluster after a loss. */
@@ -79,7 +79,7 @@ static bool cibscore_loses_data(const struct cibrunning *live, const struct cibs
 {
 	const char *id = cibxml_id(cibscore_data_source(&live->c, primary->state, primary->rsc));
 
-	return id != NULL &&
+	return id != nullptr &&
 	       !cibrunning_is_member(cibservices_child_with(c->status, "node_state", "id", id));
 }
 
@@ -88,7 +88,7 @@ static long long cibscore_copy_count(const struct cibservices_cluster *c, const 
 	const xmlNode *top = cibservices_clone_of(rsc), *container = cibservices_container(top);
 	long long promoted = cibvalue_number(cibxml_attribute(container, "promoted-max"), 1);
 
-	if (container != NULL)
+	if (container != nullptr)
 		return cibvalue_number(cibxml_attribute(container, "replicas"), promoted);
 	return cibvalue_number(cibservices_meta(c, top, "clone-max"), c->node_count);
 }
@@ -96,8 +96,8 @@ static long long cibscore_copy_count(const struct cibservices_cluster *c, const 
 /* Does a copy get its score only when the promoted one is gone? */
 static bool cibscore_comes_late(const struct cibservices_cluster *c, const xmlNode *rsc)
 {
-	const char *drbd_drops_score = cibxml_setting(c->ids, rsc, "instance_attributes",
-						      "remove_master_score_if_peer_primary", NULL);
+	const char *drbd_drops_score = cibxml_setting(
+		c->ids, rsc, "instance_attributes", "remove_master_score_if_peer_primary", nullptr);
 
 	return cibvalue_truth(drbd_drops_score) == 1 || cibscore_copy_count(c, rsc) == 1 ||
 	       cibxml_has(cibxml_agent(c->ids, rsc), "type", "mariadb");

@@ -27,7 +27,7 @@ bool cibscore_allow(const struct cibservices_cluster *c, const xmlNode *rsc);
 bool cibscore_any_is_permanent(const char *path);
 bool cibscore_is_drbd(const struct cibservices_cluster *c, const xmlNode *rsc);
 /* A DRBD primary whose disk has failed or is being resynchronised works with the data of a peer.
- * in: primary, a node_state. returns: the node_state of the only such peer, or NULL. */
+ * in: primary, a node_state. returns: the node_state of the only such peer, or nullptr. */
 const xmlNode *cibscore_data_source(const struct cibservices_cluster *c, const xmlNode *primary,
 				    const xmlNode *rsc);
 

@@ -43,7 +43,7 @@ xmlNode *cibsimulate_plan(const xmlNode *cib, uint64_t deadline_ms, const char *
 {
 	struct memory_file from = cibsimulate_open_file(), to = cibsimulate_open_file();
 	int code = CHILD_NOT_RUN;
-	xmlNode *graph = NULL;
+	xmlNode *graph = nullptr;
 
 	if (from.fd >= 0 && to.fd >= 0 && xmlSaveFile(from.path, cib->doc) >= 0)
 		code = cibsimulate_run(from.path, to.path, deadline_ms);
@@ -53,7 +53,7 @@ xmlNode *cibsimulate_plan(const xmlNode *cib, uint64_t deadline_ms, const char *
 		*failure = "crm_simulate cannot be run";
 	else if (code == CHILD_TIMED_OUT)
 		*failure = "crm_simulate did not answer in time";
-	else if (graph == NULL)
+	else if (graph == nullptr)
 		*failure = "crm_simulate has failed";
 	if (from.fd >= 0)
 		(void)close(from.fd);
@@ -64,7 +64,7 @@ xmlNode *cibsimulate_plan(const xmlNode *cib, uint64_t deadline_ms, const char *
 
 void cibsimulate_set_state(xmlNode *state, bool up)
 {
-	while (state->children != NULL)
+	while (state->children != nullptr)
 		cibxml_remove(state->children);
 	cibxml_set(state, "in_ccm", up ? "true" : "false");
 	cibxml_set(state, "crmd", up ? "online" : "offline");
@@ -95,7 +95,7 @@ void cibsimulate_lose_node(const struct cibservices_cluster *c, xmlNode *cib, xm
 		const xmlNode *rsc = cibservices_resource(c, cibxml_id(history), name);
 		xmlNode *guest = cibservices_child_with(c->status, "node_state", "uname", name);
 
-		if (guest != NULL && guest != state &&
+		if (guest != nullptr && guest != state &&
 		    cibservices_role(c, rsc, history, &failed) != ROLE_STOPPED)
 			cibsimulate_set_state(guest, false);
 	}
@@ -118,7 +118,7 @@ uint64_t cibsimulate_digest_cib(const char *text, const xmlNode *cib)
 {
 	const xmlNode *all = cibxml_child(cib, "configuration"), *n = all;
 
-	while (n != NULL && !cibxml_is(n, "date_expression"))
+	while (n != nullptr && !cibxml_is(n, "date_expression"))
 		n = cibxml_walk(all, n);
-	return cibsimulate_digest(text) + (n != NULL ? 2 * ((uint64_t)time(NULL) / 60) : 0);
+	return cibsimulate_digest(text) + (n != nullptr ? 2 * ((uint64_t)time(nullptr) / 60) : 0);
 }

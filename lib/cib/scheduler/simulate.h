@@ -6,7 +6,8 @@
 #include "cib/services.h"
 
 /* Run the scheduler once. in: deadline_ms, by clock_now_ms().
- * returns: the transition graph, which the caller frees; or NULL, with a sentence in *failure. */
+ * returns: the transition graph, which the caller frees; or nullptr, with a sentence in
+ * *failure. */
 xmlNode *cibsimulate_plan(const xmlNode *cib, uint64_t deadline_ms, const char **failure);
 
 /* Mark a node as just returned or as safely down. In both cases nothing runs on it. */

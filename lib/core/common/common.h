@@ -26,12 +26,12 @@ struct step {
 };
 
 /* --- step.c */
-/* Append an action. s is the arbiter that the action is for, or NULL. */
+/* Append an action. s is the arbiter that the action is for, or nullptr. */
 struct action *step_action(struct step *st, const struct arbiter *s, enum action_type type);
 void step_log_event(struct step *st, const struct arbiter *s, const struct log_event *event);
 /* Log an event. The arguments are its id and up to four values (model/report/log_event.h). */
 #define step_log_arbiter(st, s, ...) step_log_event(st, s, &(struct log_event){ .id = __VA_ARGS__ })
-#define step_log(st, ...) step_log_arbiter(st, NULL, __VA_ARGS__)
+#define step_log(st, ...) step_log_arbiter(st, nullptr, __VA_ARGS__)
 
 /* Set *since_ms to the time at which a condition became true, or to 0 while it is false. */
 static inline void track_since(uint64_t *since_ms, bool condition, uint64_t now_ms)
@@ -64,7 +64,7 @@ bool majority_verified(const struct arb *a, uint32_t arbiters, uint64_t used);
 bool arbiter_in_set(const struct arb *a, const struct arbiter *s);
 
 #define FOR_EACH_ARBITER(s, a)                                                                     \
-	for (__typeof__ (&(a)->arbiter[0])(s) = (a)->arbiter;                                      \
+	for (typeof (&(a)->arbiter[0])(s) = (a)->arbiter;                                          \
 	     (s) < (a)->arbiter + (a)->policy.arbiter_count; (s)++)
 
 /* Has this node lengthened its times, because its own rounds are slow? */

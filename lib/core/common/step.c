@@ -15,7 +15,7 @@ struct action *step_action(struct step *st, const struct arbiter *s, enum action
 	action = &st->out->action[st->out->count++];
 	memset(action, 0, sizeof(*action));
 	action->type = type;
-	if (s != NULL)
+	if (s != nullptr)
 		action->arbiter_index = arbiter_index(st->a, s);
 	else if (several_arbiters(st->a))
 		action->arbiter_index = ARBITERS_MAX;

@@ -73,7 +73,7 @@ static bool must_yield(const struct arb *a)
 
 	choice_collect(a, &a->reg.accepted, &c);
 	own = choice_find(&c, &a->view.ring, &a->view.members);
-	if (own == NULL || !own->consistent)
+	if (own == nullptr || !own->consistent)
 		return false;
 	for (uint32_t i = 0; i < c.count; i++) {
 		if (must_yield_to(a, own, &c.contender[i]))
@@ -114,7 +114,7 @@ void loop_round(struct step *st)
 	own = &a->peer[a->own_slot].series;
 	own->acted = true;
 	step_log(st, LOG_RING_LOOP, own->count, (uint64_t)a->policy.on_poison);
-	step_action(st, NULL, ACTION_SELF)->u.self = SELF_LEAVE;
+	step_action(st, nullptr, ACTION_SELF)->u.self = SELF_LEAVE;
 }
 
 void loop_status(const struct arb *a, struct evict_status *s)

@@ -31,7 +31,7 @@ void poison_expire(struct arb *a)
 		    (!a->peer[k].read || a->peer[k].slot.incarnation == p->incarnation))
 			continue;
 		*p = own->poison[--own->poison_count];
-		own->poison[own->poison_count] = (struct poison){ 0 };
+		own->poison[own->poison_count] = (struct poison){};
 		round_now(a);
 	}
 }

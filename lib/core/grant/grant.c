@@ -157,7 +157,7 @@ static bool await_survivors(struct arb *a, const struct choice *c, const struct 
 		if (!peer_available(a, i))
 			continue;
 		in = choice_find(c, &of->slot.view.ring, &of->slot.view.members);
-		awaited = awaited || (in != NULL && !in->consistent);
+		awaited = awaited || (in != nullptr && !in->consistent);
 	}
 	end_ms += timing_detection_ms(p) + p->settle_ms;
 	if (!awaited || !RULE(survivors_are_awaited) || !await_time(a, end_ms))
@@ -319,7 +319,7 @@ static const struct contender *choose_successor(struct arb *a, const struct choi
 	const struct grant *g = &a->round.own.value.grant;
 	const struct contender *successor = choice_find(c, &g->ring, &g->members);
 
-	if (g->set != 0 || ring_none(&g->ring) || successor == NULL || successor == best ||
+	if (g->set != 0 || ring_none(&g->ring) || successor == nullptr || successor == best ||
 	    successor->set == 0 || successor->superseded || !successor->consistent) {
 		a->leader.rival_since_ms = 0;
 		return best;
@@ -400,7 +400,7 @@ static bool keep_grant(struct step *st, const struct choice *c)
 	const struct grant *g = &a->round.own.value.grant;
 	const struct contender *own = choice_find(c, &g->ring, &g->members);
 
-	if (own == NULL || holders_in(a, own) == 0 || own->superseded)
+	if (own == nullptr || holders_in(a, own) == 0 || own->superseded)
 		return false;
 	if (fitness_ring_yields(a, c, own) || ring_has_split(a, c, own))
 		return false;

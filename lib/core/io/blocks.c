@@ -69,7 +69,7 @@ void blocks_learn(struct arb *a, const struct read *r)
 
 const struct agreed_state *blocks_highest_value(const struct arb *a, const struct event_io *io)
 {
-	return a->scan.bal_slot == SLOT_NONE ? NULL
+	return a->scan.bal_slot == SLOT_NONE ? nullptr
 					     : &blocks_newest(a, io, a->scan.bal_slot)->value;
 }
 

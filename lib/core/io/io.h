@@ -24,7 +24,7 @@ void blocks_summarize(const struct arb *a, struct read *r);
 void blocks_summarize_round(struct arb *a, const struct event_io *io, uint64_t used);
 /* If r has the highest value so far, take the slot map and the set of arbiters from it. */
 void blocks_learn(struct arb *a, const struct read *r);
-/* The newest value according to a->scan, or NULL. This works before a->peer has been updated. */
+/* The newest value according to a->scan, or nullptr. This works before a->peer has been updated. */
 const struct agreed_state *blocks_highest_value(const struct arb *a, const struct event_io *io);
 /* Does block s, read from slot i, show that the slot's owner in `map` has not written there yet? */
 bool blocks_unwritten(const struct arb *a, const struct slot_map *map, const struct slot *s,

@@ -44,7 +44,7 @@ uint64_t election_due_ms(const struct arb *a)
 	if (!a->round.ready || a->leader.phase != LEAD_NONE || a->leaving)
 		return 0;
 	leader = register_leader(a);
-	if (a->leader.elect_at_ms != 0 || leader == NULL)
+	if (a->leader.elect_at_ms != 0 || leader == nullptr)
 		return a->leader.elect_at_ms;
 	/* A leader that is known to be live will go on, until it misses its heartbeats. */
 	if (leader->classified &&
@@ -61,7 +61,7 @@ void election_run(struct step *st)
 	if (a->leader.phase != LEAD_NONE || a->round.own.state != SLOT_RUNNING || a->leaving ||
 	    !majority_is(a, ARBITER_SHARED))
 		return;
-	if (leader != NULL && a->now_ms < leader_overdue_ms(a, leader)) {
+	if (leader != nullptr && a->now_ms < leader_overdue_ms(a, leader)) {
 		a->leader.elect_at_ms = 0;
 		return;
 	}

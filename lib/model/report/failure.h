@@ -7,8 +7,6 @@
 #ifndef QARB_MODEL_REPORT_FAILURE_H
 #define QARB_MODEL_REPORT_FAILURE_H
 
-#include <stdbool.h>
-
 #include "base/rc.h"
 
 /* Each code with its word in JSON and XML. IPC sends the numbers, so add new rows at the end. */

@@ -95,9 +95,9 @@ struct log_event_type {
 	const char *word;
 	uint32_t flags;
 	const char *sentence;	    /* may contain {arbiter} and {key}, but no double quote */
-	const char *qnetd_sentence; /* replaces it if the arbiter is a qnetd; may be NULL */
+	const char *qnetd_sentence; /* replaces it if the arbiter is a qnetd; may be nullptr */
 	struct {
-		const char *key; /* NULL: the value is not shown */
+		const char *key; /* nullptr: the value is not shown */
 		enum log_event_value_kind kind;
 	} value[LOG_EVENT_VALUES];
 	const char *advice;

@@ -4,7 +4,6 @@
 #ifndef QARB_MODEL_REPORT_PACEMAKER_H
 #define QARB_MODEL_REPORT_PACEMAKER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "model/limits.h"

@@ -22,7 +22,7 @@ const struct peer_status *disk_status_peer(const struct disk_status *d, uint32_t
 	for (uint32_t i = 0; i < NODES_MAX; i++)
 		if (d->peer[i].node_id == node_id)
 			return &d->peer[i];
-	return NULL;
+	return nullptr;
 }
 
 bool arb_status_usable(const struct arb_status *s, uint32_t index)
@@ -46,7 +46,7 @@ static bool shows_silence(const struct disk_status *d, uint32_t node_id)
 {
 	const struct peer_status *p = disk_status_peer(d, node_id);
 
-	return p != NULL && p->silent_ms != UINT64_MAX && d->beat_age_ms <= p->silent_ms &&
+	return p != nullptr && p->silent_ms != UINT64_MAX && d->beat_age_ms <= p->silent_ms &&
 	       p->silent_ms - d->beat_age_ms >= p->takeover_ms;
 }
 

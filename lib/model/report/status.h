@@ -117,7 +117,7 @@ struct arb_status {
 	struct suspects suspects; /* only for the fence bridge */
 };
 
-/* returns: the node's status on this arbiter, or NULL if the node has no slot there. */
+/* returns: the node's status on this arbiter, or nullptr if the node has no slot there. */
 const struct peer_status *disk_status_peer(const struct disk_status *d, uint32_t node_id);
 
 /* Whether this node's heartbeats reach that arbiter, and a majority of the arbiters. */

@@ -54,7 +54,7 @@ static void trace_member(struct line_codec *l, const struct config_key *k, struc
 {
 	uint32_t value = config_key_get(k, p);
 
-	if (k->size == sizeof(bool) || k->words == NULL)
+	if (k->size == sizeof(bool) || k->words == nullptr)
 		value = line_codec_small(l, value, k->size == sizeof(bool) ? 1 : UINT32_MAX);
 	else
 		value = line_codec_name(l, k->words, k->word_count, value);
@@ -68,7 +68,7 @@ static void trace_later_member(struct line_codec *l, const struct config_key *k,
 	bool flag = k->size == sizeof(bool);
 	char name[NAME_SIZE];
 
-	(void)snprintf(name, sizeof(name), " %s%s", k->trace != NULL ? k->trace : k->member,
+	(void)snprintf(name, sizeof(name), " %s%s", k->trace != nullptr ? k->trace : k->member,
 		       flag ? "" : "=");
 	if (!line_codec_option(l, name, config_key_get(k, p) != 0))
 		config_key_set(k, p, 0);
@@ -83,7 +83,7 @@ void traceline_walk_policy(struct line_codec *l, struct policy *p)
 	FOR_EACH_KEY (k) {
 		if (!k->in_policy || k->since != 0 || k == &config_keys[KEY_hash])
 			continue;
-		line_codec_key(l, k->trace != NULL ? k->trace : k->member);
+		line_codec_key(l, k->trace != nullptr ? k->trace : k->member);
 		trace_member(l, k, p);
 		if (k != &config_keys[KEY_arbiter_count])
 			continue;

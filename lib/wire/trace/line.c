@@ -47,7 +47,7 @@ static void walk_facts(struct line_codec *l, struct disk_facts *f)
 	line_codec_u32(l, "poll", &f->timings.poll_ms);
 	line_codec_u32(l, "d", &f->timings.counted_ms);
 	line_codec_u32(l, "interval", &f->timings.interval_ms);
-	tracefield_nodes(l, "map", &f->map.count, f->map.node_id, NULL, false);
+	tracefield_nodes(l, "map", &f->map.count, f->map.node_id, nullptr, false);
 	f->renewed = line_codec_option(l, " renewed", f->renewed);
 }
 
@@ -62,7 +62,7 @@ static void walk_publication(struct line_codec *l, struct publication *p)
 	line_codec_u32(l, "repeat", &p->repeat_ms);
 	if (line_codec_option(l, " ahead", p->next.count != 0)) {
 		line_codec_u32(l, "for", &p->ahead_ms);
-		tracefield_nodes(l, "next", &p->next.count, p->next.node_id, NULL, true);
+		tracefield_nodes(l, "next", &p->next.count, p->next.node_id, nullptr, true);
 	}
 	if (line_codec_option(l, " turn_on", p->turn_on_ms != 0))
 		line_codec_u32(l, "needs", &p->turn_on_ms);
@@ -231,11 +231,11 @@ static void walk_event_fields(struct traceline *t, struct line_codec *l, struct 
 	case EVENT_VIEW:
 		tracefield_ring(l, &e->u.view.ring);
 		tracefield_nodes(l, "members", &e->u.view.members.count, e->u.view.members.node_id,
-				 NULL, true);
+				 nullptr, true);
 		return;
 	case EVENT_PEER_DEVICE:
 		line_codec_u32(l, "node", &e->u.device.node_id);
-		__attribute__((fallthrough));
+		[[fallthrough]];
 	case EVENT_DEVICE:
 		line_codec_bool(l, "registered", &e->u.device.registered);
 		return;

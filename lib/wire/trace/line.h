@@ -49,15 +49,15 @@ void traceline_init(struct traceline *t);
  * fit (it always fits into TRACELINE_SIZE). */
 size_t traceline_write_begin(const struct identity *b, char *line, size_t size);
 size_t traceline_write_event(struct traceline *t, const struct event *e, char *line, size_t size);
-/* in: block, of ACTION_WRITE_SLOT; otherwise it is not used and may be NULL. */
+/* in: block, of ACTION_WRITE_SLOT; otherwise it is not used and may be nullptr. */
 size_t traceline_write_action(struct traceline *t, const struct action *a, const struct slot *block,
 			      char *line, size_t size);
 
 /* in: line, `length` bytes without a newline. The caller must skip empty lines and comments (#).
  * out: item; on failure, column is the position of the first unexpected byte, counted from 1.
  * returns: RC_OK | RC_SYNTAX, after which t must be initialised again. */
-RC_MUST_CHECK enum rc traceline_read(struct traceline *t, const char *line, size_t length,
-				     struct trace_item *item, uint32_t *column);
+enum rc traceline_read(struct traceline *t, const char *line, size_t length,
+		       struct trace_item *item, uint32_t *column);
 
 /* The members of the policy, in the order of the table of keys. */
 void traceline_walk_policy(struct line_codec *l, struct policy *p);

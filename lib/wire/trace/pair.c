@@ -142,7 +142,7 @@ static void walk_login(struct line_codec *l, struct qnet_request *r)
 static void walk_list(struct line_codec *l, struct qnet_request *r)
 {
 	r->list.kind = tracefield_enum(l, "kind", NAMES(list_names), r->list.kind);
-	tracefield_nodes(l, "nodes", &r->list.nodes.count, r->list.nodes.node_id, NULL, true);
+	tracefield_nodes(l, "nodes", &r->list.nodes.count, r->list.nodes.node_id, nullptr, true);
 	tracefield_ring(l, &r->list.ring);
 	r->list.heuristics = tracefield_enum(l, "heuristics", NAMES(heuristics_names),
 					     r->list.heuristics);

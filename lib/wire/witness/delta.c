@@ -68,7 +68,7 @@ static size_t get_number(struct codec *r)
 	return SIZE_MAX;
 }
 
-/* in: data, or NULL to only check the delta. */
+/* in: data, or nullptr to only check the delta. */
 static bool walk_runs(uint8_t *data, size_t size, const uint8_t *delta, size_t length)
 {
 	struct codec r = codec_reader(delta, length);
@@ -81,7 +81,7 @@ static bool walk_runs(uint8_t *data, size_t size, const uint8_t *delta, size_t l
 		if (skip > size - at || count == 0 || count > size - at - skip ||
 		    count > length - r.at)
 			return false;
-		if (data != NULL)
+		if (data != nullptr)
 			memcpy(data + at + skip, delta + r.at, count);
 		at += skip + count;
 		r.at += count;
@@ -91,5 +91,5 @@ static bool walk_runs(uint8_t *data, size_t size, const uint8_t *delta, size_t l
 
 bool delta_apply(uint8_t *data, size_t size, const uint8_t *delta, size_t length)
 {
-	return walk_runs(NULL, size, delta, length) && walk_runs(data, size, delta, length);
+	return walk_runs(nullptr, size, delta, length) && walk_runs(data, size, delta, length);
 }

@@ -8,7 +8,6 @@
 #ifndef QARB_WIRE_WITNESS_DELTA_H
 #define QARB_WIRE_WITNESS_DELTA_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

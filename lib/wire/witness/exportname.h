@@ -12,7 +12,6 @@
 #ifndef QARB_WIRE_WITNESS_EXPORTNAME_H
 #define QARB_WIRE_WITNESS_EXPORTNAME_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "model/limits.h"

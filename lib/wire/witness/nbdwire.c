@@ -5,11 +5,11 @@
 
 #include "base/util.h"
 
-#define MAGIC_GREETING UINT64_C(0x4e42444d41474943) /* NBDMAGIC */
-#define MAGIC_OPTION UINT64_C(0x49484156454f5054)   /* IHAVEOPT */
-#define MAGIC_ANSWER UINT64_C(0x0003e889045565a9)
-#define MAGIC_REQUEST UINT32_C(0x25609513)
-#define MAGIC_REPLY UINT32_C(0x67446698)
+constexpr uint64_t MAGIC_GREETING = 0x4e42444d41474943; /* NBDMAGIC */
+constexpr uint64_t MAGIC_OPTION = 0x49484156454f5054;	/* IHAVEOPT */
+constexpr uint64_t MAGIC_ANSWER = 0x0003e889045565a9;
+constexpr uint32_t MAGIC_REQUEST = 0x25609513;
+constexpr uint32_t MAGIC_REPLY = 0x67446698;
 #define ANSWER_ERROR (UINT32_C(1) << 31)
 
 enum { HANDSHAKE_FIXED = 1, HANDSHAKE_NO_ZEROES = 2 };
@@ -64,7 +64,7 @@ bool nbdwire_decode_request(const uint8_t *in, struct nbdwire_request *request)
 
 static bool decode_name(const uint8_t *in, uint32_t size, struct nbdwire_choice *choice)
 {
-	if (size > NBDWIRE_TEXT_MAX || memchr(in, 0, size) != NULL)
+	if (size > NBDWIRE_TEXT_MAX || memchr(in, 0, size) != nullptr)
 		return false;
 	memcpy(choice->name, in, size);
 	choice->name[size] = 0;

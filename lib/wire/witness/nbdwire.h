@@ -6,7 +6,6 @@
 #ifndef QARB_WIRE_WITNESS_NBDWIRE_H
 #define QARB_WIRE_WITNESS_NBDWIRE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

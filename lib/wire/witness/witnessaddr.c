@@ -28,14 +28,14 @@ static const char *add_host(struct witness_address *a, const char *host, size_t 
 		return "at most 4 hosts are allowed";
 	memcpy(a->host[a->host_count], host, length);
 	a->host[a->host_count++][length] = 0;
-	return NULL;
+	return nullptr;
 }
 
 const char *witnessaddr_add_hosts(struct witness_address *a, const char *list)
 {
-	const char *why = NULL;
+	const char *why = nullptr;
 
-	while (why == NULL && *list != 0) {
+	while (why == nullptr && *list != 0) {
 		size_t length = strcspn(list, " \t,");
 
 		if (length > 2 && list[0] == '[' && list[length - 1] == ']')
@@ -45,10 +45,10 @@ const char *witnessaddr_add_hosts(struct witness_address *a, const char *list)
 		list += length;
 		list += strspn(list, " \t,");
 	}
-	return why == NULL && a->host_count == 0 ? "a host is needed" : why;
+	return why == nullptr && a->host_count == 0 ? "a host is needed" : why;
 }
 
-/* Parse the port and advance *text past it. returns: NULL, or an error text. */
+/* Parse the port and advance *text past it. returns: nullptr, or an error text. */
 static const char *parse_port(const char **text, uint32_t *port)
 {
 	const char *p = *text;
@@ -58,16 +58,16 @@ static const char *parse_port(const char **text, uint32_t *port)
 		n = n * 10 + (uint32_t)(*p++ - '0');
 	if (*p == ',')
 		return "all hosts share one port: write it once, after the last host";
-	if (strchr(p, ':') != NULL)
+	if (strchr(p, ':') != nullptr)
 		return no_brackets;
 	if (n == 0 || n > UINT16_MAX || (*p != 0 && *p != '/' && *p != '?'))
 		return "the port must be a number from 1 to 65535";
 	*text = p;
 	*port = n;
-	return NULL;
+	return nullptr;
 }
 
-/* Parse the hosts and the port, and advance *text past them. returns: NULL, or an error text. */
+/* Parse the hosts and the port, and advance *text past them. returns: nullptr, or an error text. */
 static const char *parse_hosts(const char **text, struct witness_address *a)
 {
 	const char *p = *text;
@@ -83,7 +83,7 @@ static const char *parse_hosts(const char **text, struct witness_address *a)
 		} else {
 			why = strncmp(p, "::", 2) == 0 ? no_brackets : add_host(a, p, length);
 		}
-		if (why != NULL)
+		if (why != nullptr)
 			return why;
 		p += length;
 		if (*p != ',')
@@ -93,7 +93,7 @@ static const char *parse_hosts(const char **text, struct witness_address *a)
 	if (*p != 0 && *p != ':' && *p != '/' && *p != '?')
 		return bad_host;
 	*text = p + (*p == ':');
-	return *p == ':' ? parse_port(text, &a->port) : NULL;
+	return *p == ':' ? parse_port(text, &a->port) : nullptr;
 }
 
 const char *witnessaddr_parse(const char *text, struct witness_address *a)
@@ -107,7 +107,7 @@ const char *witnessaddr_parse(const char *text, struct witness_address *a)
 		return "must be witness:HOST[:PORT][/EXPORT]";
 	text += sizeof(scheme) - 1;
 	why = parse_hosts(&text, a);
-	if (why != NULL)
+	if (why != nullptr)
 		return why;
 	if (*text == '/') {
 		size_t length = strcspn(++text, "?");
@@ -123,7 +123,7 @@ const char *witnessaddr_parse(const char *text, struct witness_address *a)
 		a->tls = false;
 	else if (*text != 0 && strcmp(text, "?tls=on") != 0)
 		return "the question mark must be followed by tls=on or tls=off";
-	return NULL;
+	return nullptr;
 }
 
 bool witnessaddr_format(const struct witness_address *a, char *text, size_t size)
@@ -131,7 +131,7 @@ bool witnessaddr_format(const struct witness_address *a, char *text, size_t size
 	size_t at = (size_t)snprintf(text, size, "%s", scheme);
 
 	for (uint32_t i = 0; i < a->host_count && at < size; i++) {
-		bool bare = strchr(a->host[i], ':') == NULL;
+		bool bare = strchr(a->host[i], ':') == nullptr;
 
 		at += (size_t)snprintf(text + at, size - at, "%s%s%s%s", i == 0 ? "" : ",",
 				       bare ? "" : "[", a->host[i], bare ? "" : "]");

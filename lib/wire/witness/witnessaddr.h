@@ -9,7 +9,6 @@
 #ifndef QARB_WIRE_WITNESS_WITNESSADDR_H
 #define QARB_WIRE_WITNESS_WITNESSADDR_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -28,7 +27,7 @@ struct witness_address {
 	bool tls;
 };
 
-/* out: a. returns: NULL, or an error text. */
+/* out: a. returns: nullptr, or an error text. */
 const char *witnessaddr_parse(const char *text, struct witness_address *a);
 
 /* Add the hosts of a list that is separated by blanks or commas.

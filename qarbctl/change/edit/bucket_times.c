@@ -15,7 +15,7 @@ enum { STORE_ASSUMED_ROUND_MS = 300 };
 
 static bool has_trial(const struct arbiter_config *a)
 {
-	return access_ops_of(a->device)->trial != NULL;
+	return access_ops_of(a->device)->trial != nullptr;
 }
 
 static bool any_has_trial(const struct config *c)
@@ -37,7 +37,7 @@ static void bucket_times_take_times(struct conf *f, const char *unfinished)
 	for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {
 		const char *value = config_find(&goal.items, keys[i]);
 
-		if (value != NULL)
+		if (value != nullptr)
 			conf_set(f, keys[i], value);
 		else
 			conf_remove(f, keys[i]);
@@ -90,7 +90,7 @@ static void write_times(struct conf *f, const struct policy *now, struct times_r
 	if (needs_more(now, rounds))
 		raise_times(f, now, &p);
 	/* With the administrator's hold_ms, the longest interval may be another one. */
-	if (p.interval_ms == p.hold_ms / 3 && config_find(&f->items, QARB "hold_ms") == NULL &&
+	if (p.interval_ms == p.hold_ms / 3 && config_find(&f->items, QARB "hold_ms") == nullptr &&
 	    !conf_has(f, QARB "interval_ms", text_make("%u", p.interval_ms))) {
 		conf_set_times(f, &p);
 		conf_set_number(f, QARB "interval_ms", p.interval_ms);
@@ -135,7 +135,7 @@ void bucket_times_fit(struct conf *f, const struct change_options *o, enum bucke
 {
 	const struct times_rounds assumed = { STORE_ASSUMED_ROUND_MS, STORE_ASSUMED_ROUND_MS };
 	const char *unfinished = unfinished_goal();
-	struct times_rounds measured = { 0 };
+	struct times_rounds measured = {};
 	static struct node_file old;
 	static struct config c;
 	bool tried = false;
@@ -143,7 +143,7 @@ void bucket_times_fit(struct conf *f, const struct change_options *o, enum bucke
 	config_arbiters(&f->items, &c);
 	if (!any_has_trial(&c))
 		return;
-	if (unfinished != NULL) {
+	if (unfinished != nullptr) {
 		bucket_times_take_times(f, unfinished);
 		return;
 	}

@@ -15,7 +15,7 @@
 /* Set a key unless the administrator has done so, and give the reason. */
 static void conf_choose(struct conf *f, const char *key, const char *value, const char *why)
 {
-	if (config_find(&f->items, key) != NULL)
+	if (config_find(&f->items, key) != nullptr)
 		return;
 	conf_set(f, key, value);
 	config_problem(&f->reasons, "%s: %s is chosen: %s.", key + strlen(QARB), value, why);
@@ -56,7 +56,7 @@ static void conf_convert(struct conf *f, bool pacemaker)
 		conf_choose_algorithm(f);
 	device_model_choose(f, &old);
 	for (uint32_t i = 0; i < c.heuristics.count; i++)
-		if (strpbrk(c.heuristics.check[i].program, " \t") != NULL && is_proxmox)
+		if (strpbrk(c.heuristics.check[i].program, " \t") != nullptr && is_proxmox)
 			config_problem(&f->notes,
 				       "heuristic %s: Proxmox VE cannot read a value with blanks: "
 				       "put the command into a script.",
@@ -64,7 +64,7 @@ static void conf_convert(struct conf *f, bool pacemaker)
 	if (pacemaker && !config_names_winner(&old))
 		conf_choose(f, QARB "workload", "auto",
 			    "in a tie, the side that runs the services wins");
-	else if (pacemaker && config_find(&old, QARB "workload") == NULL)
+	else if (pacemaker && config_find(&old, QARB "workload") == nullptr)
 		conf_note_tie_breaker(f);
 	if (waits)
 		conf_choose(f, QARB "cold_start", "all", "it replaces wait_for_all");
@@ -86,7 +86,7 @@ void conf_use_qarb(struct conf *f, bool pacemaker)
 	FOR_EACH_KEY (k) {
 		if (!(k->flags & KEY_MUST_BE_OFF) && k != &config_keys[KEY_expected_votes])
 			continue;
-		if (config_find(&f->items, k->name) != NULL && !conf_has(f, k->name, "0"))
+		if (config_find(&f->items, k->name) != nullptr && !conf_has(f, k->name, "0"))
 			config_problem(&f->reasons, "%s is removed: the arbiter replaces it.",
 				       k->name);
 		conf_remove(f, k->name);
@@ -117,7 +117,7 @@ static void conf_remove_arbiter(struct conf *f, const char *name)
 {
 	const struct arbiter_kind *kind = kind_named(name);
 
-	if (kind != NULL && kind->has_slots) {
+	if (kind != nullptr && kind->has_slots) {
 		conf_remove(f, text_make(QARB "%s_key", name));
 		conf_remove(f, config_keys[kind->key].name);
 	}
@@ -130,7 +130,7 @@ static void conf_add_arbiter(struct conf *f, const struct config *c, const char 
 {
 	const struct arbiter_kind *kind = kind_of_word(word);
 	const char *from = kind_key_value(word);
-	bool has_scheme = kind->schemes[0] != NULL && !kind->key_omits_scheme;
+	bool has_scheme = kind->schemes[0] != nullptr && !kind->key_omits_scheme;
 	char stem[NAME_SIZE / 2], key[CONFIG_KEY_SIZE];
 	const char *name = key + strlen(QARB "arbiter_");
 
@@ -138,11 +138,11 @@ static void conf_add_arbiter(struct conf *f, const struct config *c, const char 
 		from = kind->name;
 	(void)snprintf(stem, sizeof(stem), "%.*s", (int)strspn(from, LETTERS_AND_DIGITS "_-"),
 		       from);
-	while (strchr(stem, '-') != NULL)
+	while (strchr(stem, '-') != nullptr)
 		*strchr(stem, '-') = '_';
 	(void)snprintf(key, sizeof(key), QARB "arbiter_%s", stem);
 	for (uint32_t n = 2; conf_find_arbiter(c, name) < c->policy.arbiter_count ||
-			     config_find(&f->items, key) != NULL;
+			     config_find(&f->items, key) != nullptr;
 	     n++)
 		(void)snprintf(key, sizeof(key), QARB "arbiter_%s_%u", stem, n);
 	conf_set(f, key, word);
@@ -174,7 +174,7 @@ void conf_set_arbiters(struct conf *f, char *const *arbiters, uint32_t count)
 
 		if (conf_find_arbiter(&old, word) < old.policy.arbiter_count)
 			continue;
-		if (word[0] == 0 || strpbrk(word, " \t#}") != NULL)
+		if (word[0] == 0 || strpbrk(word, " \t#}") != nullptr)
 			COMMAND_FAIL(COMMAND_USAGE,
 				     "'%s': an arbiter must be witness:HOST, a bucket, a path or a "
 				     "label, without blanks, # or braces",
@@ -191,18 +191,18 @@ void conf_set_arbiters(struct conf *f, char *const *arbiters, uint32_t count)
 
 void conf_name_nodes(struct conf *f)
 {
-	char *rest = PACEMAKER_ASK(CRM_NODE, "--list") ? local_output : NULL;
+	char *rest = PACEMAKER_ASK(CRM_NODE, "--list") ? local_output : nullptr;
 
-	for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
-		uint32_t id = (uint32_t)strtoul(strsep(&line, " "), NULL, 10);
+	for (char *line; (line = strsep(&rest, "\n")) != nullptr;) {
+		uint32_t id = (uint32_t)strtoul(strsep(&line, " "), nullptr, 10);
 		const char *name = strsep(&line, " ");
 		const char *key;
 
 		/* Pacemaker also lists nodes that were removed from corosync.conf. */
-		if (line == NULL || strcmp(line, "member") != 0 || !name_is_valid(name))
+		if (line == nullptr || strcmp(line, "member") != 0 || !name_is_valid(name))
 			continue;
 		key = conf_node_key(f, id, "name");
-		if (config_find(&f->items, key) == NULL)
+		if (config_find(&f->items, key) == nullptr)
 			conf_set(f, key, name);
 	}
 }

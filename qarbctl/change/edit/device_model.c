@@ -38,7 +38,7 @@ static bool pcs_knows(const char *host)
 {
 	const char *hosts = node_load(MODEL_PCS_HOSTS);
 
-	return hosts != NULL && strstr(hosts, text_make("\"%s\":", host)) != NULL;
+	return hosts != nullptr && strstr(hosts, text_make("\"%s\":", host)) != nullptr;
 }
 
 /* Both algorithms do the same for a pair. But with lms the device loses its vote when the tool
@@ -48,7 +48,7 @@ static void prefer_ffsplit(struct conf *f, const struct config_items *old)
 	const char *algorithm = config_find(old, DEVICE "net.algorithm");
 
 	if (conf_count_single_votes(f) == 2 &&
-	    (algorithm == NULL || strcmp(algorithm, "ffsplit") == 0))
+	    (algorithm == nullptr || strcmp(algorithm, "ffsplit") == 0))
 		conf_set_algorithm(f, ALGORITHM_FFSPLIT);
 }
 
@@ -59,7 +59,7 @@ static void set_net(struct conf *f, const struct config_items *old, const char *
 
 	prefer_ffsplit(f, old);
 	algorithm = config_find(&f->items, QARB "algorithm");
-	halves = algorithm != NULL && strcmp(algorithm, "ffsplit") == 0;
+	halves = algorithm != nullptr && strcmp(algorithm, "ffsplit") == 0;
 	conf_set(f, DEVICE "model", "net");
 	conf_set(f, DEVICE "net.host", host);
 	/* pcs and crm derive the votes of the device from this key. */
@@ -71,7 +71,7 @@ static void set_net(struct conf *f, const struct config_items *old, const char *
 
 void device_model_choose(struct conf *f, const struct config_items *old)
 {
-	const char *host = config_model_is_net(old) ? config_find(old, DEVICE "net.host") : NULL;
+	const char *host = config_model_is_net(old) ? config_find(old, DEVICE "net.host") : nullptr;
 
 	if (!device_model_has_pcs() && has_program("crm")) {
 		set_net(f, old, MODEL_NO_HOST);
@@ -79,10 +79,10 @@ void device_model_choose(struct conf *f, const struct config_items *old)
 		config_problem(&f->reasons,
 			       "model: net is chosen: crm knows no other. The section net "
 			       "is only for crm, and needs no qnetd.");
-	} else if (host != NULL && !device_model_has_pcs()) {
+	} else if (host != nullptr && !device_model_has_pcs()) {
 		set_net(f, old, host);
 		config_problem(&f->reasons, "model: net stays, but the qnetd is no longer used.");
-	} else if (host != NULL && pcs_knows(host)) {
+	} else if (host != nullptr && pcs_knows(host)) {
 		set_net(f, old, host);
 		config_problem(
 			&f->notes,
@@ -95,6 +95,6 @@ bool device_model_lacks_qnetd(const struct config_items *items)
 {
 	const char *host = config_find(items, DEVICE "net.host");
 
-	return config_model_is_net(items) && !config_suits_qdevice(items) && host != NULL &&
+	return config_model_is_net(items) && !config_suits_qdevice(items) && host != nullptr &&
 	       strcmp(host, MODEL_NO_HOST) == 0;
 }

@@ -27,7 +27,7 @@ static void *diff_allocate(size_t count, size_t size)
 {
 	void *memory = calloc(count + 1, size);
 
-	if (memory == NULL)
+	if (memory == nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
 	return memory;
 }
@@ -110,7 +110,7 @@ static const char *diff_printable(const struct diff_line *line)
 	char *text = text_make("%.*s", (int)line->length, line->text);
 	size_t length = strlen(text);
 
-	while (length > 0 && strchr("\r\n", text[length - 1]) != NULL)
+	while (length > 0 && strchr("\r\n", text[length - 1]) != nullptr)
 		text[--length] = 0;
 	for (char *c = text; *c != 0; c++)
 		if (iscntrl((unsigned char)*c) && *c != '\t')
@@ -169,7 +169,7 @@ static const char *diff_for_message(const struct diff_line *line)
 	char *rest = text_make("%s", diff_printable(line));
 	const char *text = strsep(&rest, "\t");
 
-	while (rest != NULL)
+	while (rest != nullptr)
 		text = text_make("%s\\t%s", text, strsep(&rest, "\t"));
 	return text;
 }
@@ -181,13 +181,13 @@ static const char *diff_ending(const struct diff_line *line)
 	return line->length > 1 && line->text[line->length - 2] == '\r' ? "CR LF" : "LF";
 }
 
-/* in: removed, a line of the edit.  returns: the added line that takes its place, or NULL. */
+/* in: removed, a line of the edit.  returns: the added line that takes its place, or nullptr. */
 static const struct diff_line *diff_successor(const struct diff_line *removed,
 					      const struct diff_line *end)
 {
 	while (removed < end && removed->kind == DIFF_REMOVED)
 		removed++;
-	return removed < end && removed->kind == DIFF_ADDED ? removed : NULL;
+	return removed < end && removed->kind == DIFF_ADDED ? removed : nullptr;
 }
 
 /* in: line, the first one of the edit that differs. */
@@ -198,7 +198,7 @@ static const char *diff_describe_line(size_t number, const struct diff_line *lin
 
 	if (line->kind == DIFF_ADDED)
 		return text_make("line %zu, '%s', is extra", number, diff_for_message(line));
-	if (found == NULL)
+	if (found == nullptr)
 		return text_make("line %zu should be '%s'", number, diff_for_message(line));
 	if (strcmp(diff_printable(found), diff_printable(line)) == 0)
 		return text_make("line %zu ends with %s instead of %s", number, diff_ending(found),

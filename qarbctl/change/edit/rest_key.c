@@ -25,14 +25,14 @@ static bool rest_key_is_metered(const struct conf *f)
 /* With a bucket, rest is the default. */
 static bool is_on(const struct conf *f)
 {
-	if (config_find(&f->items, REST_KEY) == NULL)
+	if (config_find(&f->items, REST_KEY) == nullptr)
 		return rest_key_is_metered(f);
 	return !conf_has(f, REST_KEY, "0");
 }
 
 void rest_key_fit_totem(struct conf *f)
 {
-	if (is_on(f) && config_find(&f->items, ROTATIONS_KEY) == NULL) {
+	if (is_on(f) && config_find(&f->items, ROTATIONS_KEY) == nullptr) {
 		conf_set(f, ROTATIONS_KEY, ROTATIONS_AT_REST);
 		config_problem(&f->reasons,
 			       ROTATIONS_KEY ": " ROTATIONS_AT_REST
@@ -90,7 +90,7 @@ void rest_key_follow_arbiters(struct conf *f)
 	if (was_remote && !is_remote && conf_has(f, REST_KEY, REST_MS_OF_WITNESS))
 		rest_key_switch_off(f, "a disk gains nothing from it");
 	if (was_remote || !is_remote || !rest_key_suits(&new.config) ||
-	    config_find(&f->items, REST_KEY) != NULL) {
+	    config_find(&f->items, REST_KEY) != nullptr) {
 		if (was_metered)
 			rest_key_fit_totem(f);
 		return;

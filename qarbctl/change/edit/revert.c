@@ -25,13 +25,13 @@ struct revert {
 
 static bool revert_is_equal(const char *a, const char *b)
 {
-	if (a == NULL || b == NULL)
+	if (a == nullptr || b == nullptr)
 		return a == b;
 	return strcmp(a, b) == 0;
 }
 
 /* Nodes are numbered by their place in the file, and others may have been added or removed.
- * returns: the name that a key of the change has in the result; NULL if its node is gone. */
+ * returns: the name that a key of the change has in the result; nullptr if its node is gone. */
 static const char *revert_present_key(const struct revert *r, const char *key)
 {
 	const char *word, *id;
@@ -40,11 +40,11 @@ static const char *revert_present_key(const struct revert *r, const char *key)
 		return key;
 	word = strrchr(key, '.') + 1;
 	id = config_find(&r->after.items, text_make("%.*snodeid", (int)(word - key), key));
-	for (uint32_t i = 0; id != NULL && i < NODES_MAX; i++)
+	for (uint32_t i = 0; id != nullptr && i < NODES_MAX; i++)
 		if (revert_is_equal(id,
 				    config_find(&r->result->items, text_make(NODE "%u.nodeid", i))))
 			return text_make(NODE "%u.%s", i, word);
-	return NULL;
+	return nullptr;
 }
 
 static void revert_key(struct revert *r, const char *key)
@@ -56,14 +56,14 @@ static void revert_key(struct revert *r, const char *key)
 	if (revert_is_equal(old, new))
 		return;
 	key = revert_present_key(r, key);
-	if (key == NULL)
+	if (key == nullptr)
 		return;
 	present = config_find(&r->result->items, key);
 	if (revert_is_equal(present, old))
 		return;
 	if (!revert_is_equal(present, new))
 		config_problem(&r->result->notes, "%s stays as it is: it was edited since.", key);
-	else if (old != NULL)
+	else if (old != nullptr)
 		conf_set(r->result, key, old);
 	else
 		conf_unset(r->result, key);
@@ -74,7 +74,7 @@ static void revert_keys(struct revert *r)
 	for (uint32_t i = 0; i < r->before.items.count; i++)
 		revert_key(r, r->before.items.item[i].key);
 	for (uint32_t i = 0; i < r->after.items.count; i++)
-		if (config_find(&r->before.items, r->after.items.item[i].key) == NULL)
+		if (config_find(&r->before.items, r->after.items.item[i].key) == nullptr)
 			revert_key(r, r->after.items.item[i].key);
 }
 
@@ -119,7 +119,7 @@ static void revert_load(struct conf *f, const char *text, const struct conf *pre
 	const char *version = config_find(&present->items, VERSION);
 
 	conf_begin(f, text);
-	if (version != NULL && config_find(&f->items, VERSION) != NULL)
+	if (version != nullptr && config_find(&f->items, VERSION) != nullptr)
 		conf_set(f, VERSION, version);
 }
 
@@ -142,7 +142,8 @@ void revert_change(struct conf *f, struct past_changes_change change)
 	free(merged);
 }
 
-/* returns: as text_make(), the text without the change, or NULL if one of its keys was edited. */
+/* returns: as text_make(), the text without the change, or nullptr if one of its keys was
+ * edited. */
 static const char *revert_cleanly(const char *text, const char *before, const char *after)
 {
 	static struct conf f;
@@ -150,7 +151,7 @@ static const char *revert_cleanly(const char *text, const char *before, const ch
 	conf_begin(&f, text);
 	revert_change(&f, (struct past_changes_change){ .before = before, .after = after });
 	if (f.notes.count != 0)
-		return NULL;
+		return nullptr;
 	return text_make("%s", revert_means_the_same(f.text, text) ? text : f.text);
 }
 
@@ -159,7 +160,7 @@ bool revert_carry_edits(struct past_changes_change *change, const char *present)
 	const char *old = revert_cleanly(present, change->before, change->after);
 	const char *new = revert_cleanly(present, change->after, change->before);
 
-	if (old == NULL || new == NULL)
+	if (old == nullptr || new == nullptr)
 		return false;
 	change->before = old;
 	change->after = new;
@@ -199,12 +200,12 @@ static bool revert_votes_fit(const struct node_file *old, const struct node_file
 }
 
 /* The long consensus of fast-patient is good only as long as qarbd can end it.
- * in: before, the file from before the setup, or NULL. */
+ * in: before, the file from before the setup, or nullptr. */
 static void revert_consensus(struct conf *f, const char *before)
 {
 	static struct conf old;
 
-	conf_begin(&old, before != NULL ? before : "");
+	conf_begin(&old, before != nullptr ? before : "");
 	if (revert_is_equal(config_find(&f->items, "totem.consensus"),
 			    config_find(&old.items, "totem.consensus")))
 		return;
@@ -217,7 +218,7 @@ static void revert_consensus(struct conf *f, const char *before)
 static void revert_device(struct conf *f, struct past_changes_change setup, bool no_device)
 {
 	static struct node_file old, now;
-	bool is_known = setup.before != NULL, was_patient, rested;
+	bool is_known = setup.before != nullptr, was_patient, rested;
 
 	node_parse(&now, f->text);
 	was_patient = now.config.policy.end_consensus;
@@ -249,7 +250,7 @@ void revert_setup(struct conf *f, struct past_changes_change setup, bool no_devi
 	if (!config_suits_qdevice(&f->items))
 		revert_device(f, setup, no_device);
 	else if (no_device)
-		revert_device(f, (struct past_changes_change){ 0 }, true);
+		revert_device(f, (struct past_changes_change){}, true);
 	conf_remove(f, DEVICE "qarb");
 	f->taken_over = false;
 }

@@ -18,9 +18,9 @@ static void print_device(const struct job *job)
 
 	if (job->before.device == job->after.device)
 		return;
-	if (old == NULL)
+	if (old == nullptr)
 		(void)printf("  - make %s the quorum device\n", new);
-	else if (new == NULL)
+	else if (new == nullptr)
 		(void)printf("  - remove %s, and leave the cluster without a quorum device\n", old);
 	else
 		(void)printf("  - replace %s by %s as the quorum device\n", old, new);
@@ -75,7 +75,7 @@ void before_after_print_parts(const struct job *job)
 /* The cluster before or after the change. */
 struct side {
 	const struct node_file *file;
-	const struct policy *policy; /* of qarbd; NULL if that is not the device */
+	const struct policy *policy; /* of qarbd; nullptr if that is not the device */
 	struct conf conf;
 	struct expected_times outlook;
 	struct fences_first fence;
@@ -87,11 +87,11 @@ static void side_read(struct side *s, const struct node_file *file,
 	static struct config_problems ignored;
 
 	s->file = file;
-	s->policy = file->device == NODE_QARB ? &file->config.policy : NULL;
+	s->policy = file->device == NODE_QARB ? &file->config.policy : nullptr;
 	s->fence = *fence;
 	conf_begin(&s->conf, file->text);
-	s->outlook = (struct expected_times){ 0 };
-	if (s->policy != NULL)
+	s->outlook = (struct expected_times){};
+	if (s->policy != nullptr)
 		s->outlook = expected_times_of_file(&s->conf.items, &file->config, &ignored);
 }
 
@@ -100,7 +100,7 @@ static const char *side_tie_breaker(const struct side *s)
 	const char *key = s->file->suits_qdevice ? DEVICE "net.tie_breaker" : QARB "tie_breaker";
 	const char *value = config_find(&s->conf.items, key);
 
-	if (value == NULL || strcmp(value, "lowest") == 0)
+	if (value == nullptr || strcmp(value, "lowest") == 0)
 		return "the lowest node ID";
 	if (strcmp(value, "highest") == 0)
 		return "the highest node ID";
@@ -111,32 +111,32 @@ static const char *side_tie_winner(const struct side *s)
 {
 	if (s->file->device == NODE_NO_DEVICE)
 		return conf_has(&s->conf, "quorum.two_node", "1") ? "the first to fence" : "nobody";
-	if (s->policy != NULL && s->policy->workload_auto && s->fence.known)
+	if (s->policy != nullptr && s->policy->workload_auto && s->fence.known)
 		return "the side with the services";
 	return side_tie_breaker(s);
 }
 
 static const char *side_winner_of_pair(const struct side *s)
 {
-	return config_total_votes(&s->file->cluster) == 2 ? side_tie_winner(s) : NULL;
+	return config_total_votes(&s->file->cluster) == 2 ? side_tie_winner(s) : nullptr;
 }
 
 static const char *side_winner_of_halves(const struct side *s)
 {
 	uint32_t votes = config_total_votes(&s->file->cluster);
 
-	return votes > 2 && votes % 2 == 0 ? side_tie_winner(s) : NULL;
+	return votes > 2 && votes % 2 == 0 ? side_tie_winner(s) : nullptr;
 }
 
 static const char *side_unreachable(const struct side *s)
 {
 	const char *gateway = config_find(&s->conf.items, QARB "gateway");
 
-	if (s->policy == NULL)
+	if (s->policy == nullptr)
 		return "can win a split";
-	if (gateway == NULL && s->policy->workload && s->file->config.heuristics.count == 0)
+	if (gateway == nullptr && s->policy->workload && s->file->config.heuristics.count == 0)
 		return "loses, if it is unplugged";
-	if (gateway == NULL)
+	if (gateway == nullptr)
 		return "can win a split";
 	if (strncmp(gateway, GATEWAY_LINK, strlen(GATEWAY_LINK)) == 0)
 		return "loses, if its client link is down";
@@ -154,8 +154,8 @@ static const char *side_failover(const struct side *s)
 
 static struct times_tolerance side_tolerance(const struct side *s)
 {
-	return expected_times_tolerance(&s->outlook,
-					s->policy != NULL ? s->policy : &s->file->cluster.policy);
+	return expected_times_tolerance(
+		&s->outlook, s->policy != nullptr ? s->policy : &s->file->cluster.policy);
 }
 
 static const char *side_pause(const struct side *s)
@@ -175,10 +175,10 @@ static const char *side_last_node(const struct side *s)
 	const char *lease;
 
 	if (s->file->device == NODE_NO_DEVICE || s->file->cluster.nodes.count != 2)
-		return NULL;
-	if (s->policy == NULL && waits && conf_has(&s->conf, DEVICE "net.algorithm", "lms"))
+		return nullptr;
+	if (s->policy == nullptr && waits && conf_has(&s->conf, DEVICE "net.algorithm", "lms"))
 		return "keeps quorum";
-	if (s->policy == NULL || s->policy->outage_ms == 0)
+	if (s->policy == nullptr || s->policy->outage_ms == 0)
 		return waits ? "waits for all nodes" : "loses quorum";
 	lease = text_time(gains_and_costs_outage_ms(s->policy));
 	if (waits)
@@ -188,7 +188,7 @@ static const char *side_last_node(const struct side *s)
 
 static const char *side_hang(const struct side *s)
 {
-	if (s->policy == NULL || !s->policy->evict || !fences_first_evicts_hangs(&s->fence))
+	if (s->policy == nullptr || !s->policy->evict || !fences_first_evicts_hangs(&s->fence))
 		return "keeps its services";
 	return text_make("is fenced after %u to %u s", timing_hang_ms(s->policy) / 1000,
 			 timing_hang_latest_ms(s->policy) / 1000);
@@ -196,7 +196,7 @@ static const char *side_hang(const struct side *s)
 
 static const char *side_old_data(const struct side *s)
 {
-	enum cold_start cold_start = s->policy != NULL ? s->policy->cold_start : COLD_START_ANY;
+	enum cold_start cold_start = s->policy != nullptr ? s->policy->cold_start : COLD_START_ANY;
 	bool implied = conf_has(&s->conf, "quorum.two_node", "1") &&
 		       !conf_has(&s->conf, "quorum.wait_for_all", "0");
 
@@ -207,7 +207,7 @@ static const char *side_old_data(const struct side *s)
 					     : "can start first";
 }
 
-/* A function returns NULL if its row does not apply to that cluster. */
+/* A function returns nullptr if its row does not apply to that cluster. */
 static const struct {
 	const char *label;
 	const char *(*describe)(const struct side *s);
@@ -232,7 +232,7 @@ struct table {
 
 static void table_add(struct table *t, const char *label, const char *now, const char *afterwards)
 {
-	if (now == NULL || afterwards == NULL || strcmp(now, afterwards) == 0)
+	if (now == nullptr || afterwards == nullptr || strcmp(now, afterwards) == 0)
 		return;
 	t->row[t->count].label = label;
 	t->row[t->count].now = now;
@@ -257,18 +257,18 @@ static void table_print(const struct table *t)
 	(void)putchar('\n');
 }
 
-/* returns: the key as people type it, or NULL if the plan says that in other words. */
+/* returns: the key as people type it, or nullptr if the plan says that in other words. */
 static const char *key_label(const struct job *job, const char *key)
 {
 	if (strncmp(key, "nodelist.", strlen("nodelist.")) == 0 ||
 	    strcmp(key, "totem.config_version") == 0)
-		return NULL;
+		return nullptr;
 	if (strncmp(key, QARB, strlen(QARB)) != 0)
 		return key;
 	key += strlen(QARB);
-	if (kind_named(key) == NULL && strncmp(key, "arbiter", strlen("arbiter")) != 0)
+	if (kind_named(key) == nullptr && strncmp(key, "arbiter", strlen("arbiter")) != 0)
 		return key;
-	return node_same_arbiters(&job->before.config, &job->after.config) ? key : NULL;
+	return node_same_arbiters(&job->before.config, &job->after.config) ? key : nullptr;
 }
 
 /* returns: the text for a key that is not set. */
@@ -287,14 +287,14 @@ static void add_keys(struct table *t, const struct job *job, const struct config
 		const char *label = key_label(job, i->key);
 		const char *now = config_find(old, i->key);
 
-		if (label != NULL)
-			table_add(t, label, now != NULL ? now : before_after_default(i->key),
+		if (label != nullptr)
+			table_add(t, label, now != nullptr ? now : before_after_default(i->key),
 				  i->value);
 	}
 	for (const struct config_item *i = old->item; i < old->item + old->count; i++) {
 		const char *label = key_label(job, i->key);
 
-		if (label != NULL && config_find(new, i->key) == NULL)
+		if (label != nullptr && config_find(new, i->key) == nullptr)
 			table_add(t, label, i->value, before_after_default(i->key));
 	}
 }

@@ -19,7 +19,7 @@ struct expected_times expected_times_of_file(const struct config_items *items,
 	};
 
 	sbd.count = 0;
-	if (o.patient.paths != PATHS_ELSEWHERE && !sbd_allows(NULL, &c->policy, &sbd)) {
+	if (o.patient.paths != PATHS_ELSEWHERE && !sbd_allows(nullptr, &c->policy, &sbd)) {
 		o.patient.cannot_end = true;
 		config_problem(lacks, "%s", sbd.line[0]);
 	}

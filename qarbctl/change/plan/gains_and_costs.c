@@ -45,7 +45,7 @@ struct gains_and_costs_failover gains_and_costs_failover(const struct node_file 
 
 static uint64_t gains_and_costs_most_ms(const struct node_file *file)
 {
-	return gains_and_costs_failover(file, &(struct expected_times){ 0 }).most_ms;
+	return gains_and_costs_failover(file, &(struct expected_times){}).most_ms;
 }
 
 static bool is_faster(const struct job *job)
@@ -62,7 +62,7 @@ static bool gains_and_costs_sbd_covers(const struct policy *p)
 
 	if (policy_has_slots(p))
 		return false;
-	sbd = sbd_read_times(NULL);
+	sbd = sbd_read_times(nullptr);
 	cib = fences_first_decide(FENCES_FIRST_SAVED);
 	return timing_sbd_covers(p, sbd_cover_spare_s(&sbd, &cib));
 }

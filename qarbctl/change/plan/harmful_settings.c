@@ -15,7 +15,7 @@ static const char *way_ahead(const struct job *job, const char *accepted, const 
 	if (job->before.device != NODE_QARB)
 		return "";
 	return text_make(". To go ahead, first run 'qarbctl set accept=%s'",
-			 accepted != NULL ? text_make("%s,%s", accepted, code) : code);
+			 accepted != nullptr ? text_make("%s,%s", accepted, code) : code);
 }
 
 int harmful_settings_settings(const struct job *job, const struct config_items *items)
@@ -52,12 +52,12 @@ static bool harmful_settings_accepts(const struct config_items *items, enum prob
 
 static const char *short_sbd(const struct policy *p)
 {
-	const struct sbd_times sbd = sbd_read_times(NULL);
+	const struct sbd_times sbd = sbd_read_times(nullptr);
 	const struct fences_first cib = fences_first_decide(FENCES_FIRST_SAVED);
 	char cure[SBD_COVER_CURE_SIZE];
 
 	if (!sbd_cover_is_lacking(&sbd, &cib, p, cure))
-		return NULL;
+		return nullptr;
 	return text_make("with this sbd, a healthy node could wait %u s for the vote of the qnetd, "
 			 "and be reset: first %s; or take a witness with 'qarbctl setup "
 			 "witness:HOST' (sbd.md)",
@@ -72,23 +72,23 @@ static const char *waiting_last_node(const struct harm_facts *facts)
 	if (harm_find(HARM_LAST_NODE_WAITS, facts, &harm))
 		return text_make("%s; %s", harm.text, harm.cure);
 	if (facts->config->policy.algorithm != ALGORITHM_LMS)
-		return NULL;
+		return nullptr;
 	state = quorumstate_ask();
 	if (!state.wait_for_all || state.two_node)
-		return NULL;
+		return nullptr;
 	return "corosync keeps wait_for_all until it restarts, so with lms a last node could lose "
 	       "quorum for good: first stop and start the cluster on one node after the other";
 }
 
 const char *harmful_settings_takeover(const struct config_items *items, const struct config *config)
 {
-	const char *why = NULL;
+	const char *why = nullptr;
 
 	if (policy_has_slots(&config->policy))
-		return NULL;
+		return nullptr;
 	if (!harmful_settings_accepts(items, PROBLEM_LAST_NODE_WAITS))
 		why = waiting_last_node(&(struct harm_facts){ .items = items, .config = config });
-	if (why == NULL && !harmful_settings_accepts(items, PROBLEM_QNETD_WAIT))
+	if (why == nullptr && !harmful_settings_accepts(items, PROBLEM_QNETD_WAIT))
 		why = short_sbd(&config->policy);
 	return why;
 }
@@ -104,7 +104,7 @@ void harmful_settings_require_takeover(const struct job *job)
 		return;
 	conf_begin(&f, job->after.text);
 	why = harmful_settings_takeover(&f.items, &job->after.config);
-	if (why != NULL)
+	if (why != nullptr)
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s", why);
 }
 
@@ -121,7 +121,7 @@ void harmful_settings_print_cold_start(const struct job *job)
 	if (!PACEMAKER_ASK(CRM_ATTRIBUTE, "--query", "--quiet", "--default=unset", "--name",
 			   "dc-deadtime"))
 		return;
-	if (strstr(local_output, "unset") != NULL)
+	if (strstr(local_output, "unset") != nullptr)
 		(void)puts("note: after a power cut, the first nodes to boot can get quorum, and "
 			   "Pacemaker fences those that come over 20 s later. To allow more, run: "
 			   "crm_attribute --name dc-deadtime --update 120s");

@@ -11,7 +11,7 @@
 int harmful_settings_settings(const struct job *job, const struct config_items *items);
 /* Would qarbd with a qnetd stop a healthy node of this cluster, where corosync-qdevice does not?
  * in: items and config, of the file that qarbd would use.
- * returns: why, with the ways out; NULL if not, or if that file accepts the problem. */
+ * returns: why, with the ways out; nullptr if not, or if that file accepts the problem. */
 const char *harmful_settings_takeover(const struct config_items *items,
 				      const struct config *config);
 /* End the program if the job begins to use a qnetd with qarbd, and harmful_settings_takeover()

@@ -118,7 +118,7 @@ static uint64_t held_vote_ms(void)
 {
 	const struct ipc_status *s = local_ask_qarbd();
 
-	if (s == NULL || !status_has_vote(s) || status_current(s))
+	if (s == nullptr || !status_has_vote(s) || status_current(s))
 		return 0;
 	return status_left(s, s->arb.publication.until_ms);
 }

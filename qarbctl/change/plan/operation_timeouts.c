@@ -37,10 +37,10 @@
 
 enum { OPERATIONS_DEFAULT_MS = 20000, OPERATIONS_TEXT_SIZE = 100 };
 
-/* returns: the number of nodes in a result, which may be NULL. */
+/* returns: the number of nodes in a result, which may be nullptr. */
 static int operation_timeouts_count(const xmlXPathObject *found)
 {
-	return found != NULL && found->nodesetval != NULL ? found->nodesetval->nodeNr : 0;
+	return found != nullptr && found->nodesetval != nullptr ? found->nodesetval->nodeNr : 0;
 }
 
 /* out: text, of the first node that the path selects, or empty. */
@@ -50,7 +50,8 @@ static void operation_timeouts_text(xmlXPathContext *x, xmlNode *from, const cha
 	xmlXPathObject *found = xmlXPathNodeEval(from, (const xmlChar *)path, x);
 	xmlChar *value = xmlXPathCastToString(found);
 
-	(void)snprintf(text, OPERATIONS_TEXT_SIZE, "%s", value != NULL ? (const char *)value : "");
+	(void)snprintf(text, OPERATIONS_TEXT_SIZE, "%s",
+		       value != nullptr ? (const char *)value : "");
 	xmlFree(value);
 	xmlXPathFreeObject(found);
 }
@@ -103,12 +104,12 @@ static void warn_of_resource(xmlXPathContext *x, xmlNode *resource, uint64_t wai
 
 void operation_timeouts_warn(const char *cib, uint64_t wait_ms, struct config_problems *warnings)
 {
-	xmlDoc *doc = xmlReadMemory(cib, (int)strlen(cib), NULL, NULL,
+	xmlDoc *doc = xmlReadMemory(cib, (int)strlen(cib), nullptr, nullptr,
 				    XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
-	xmlXPathContext *x = doc != NULL ? xmlXPathNewContext(doc) : NULL;
-	xmlXPathObject *resources = NULL;
+	xmlXPathContext *x = doc != nullptr ? xmlXPathNewContext(doc) : nullptr;
+	xmlXPathObject *resources = nullptr;
 
-	if (x != NULL)
+	if (x != nullptr)
 		resources = xmlXPathEval((const xmlChar *)PROMOTABLE_RESOURCES, x);
 	for (int i = 0; i < operation_timeouts_count(resources); i++)
 		warn_of_resource(x, resources->nodesetval->nodeTab[i], wait_ms, warnings);

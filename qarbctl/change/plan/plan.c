@@ -137,7 +137,7 @@ static void plan_print_steps(const struct job *job)
 		if (!step->is_needed(job))
 			continue;
 		(void)printf("  %u. %s\n", steps_number(job, step), step->sentence);
-		if (step->print_details != NULL)
+		if (step->print_details != nullptr)
 			step->print_details(job);
 	}
 }
@@ -154,13 +154,13 @@ static void plan_print_file_warnings(const struct config *c, const struct conf *
 	corosync_conf_show(stdout, "warning: ", &warnings);
 }
 
-/* in: lines, may be NULL. */
+/* in: lines, may be nullptr. */
 static void plan_print_findings(const struct change *change, const struct change_node *node,
 				const char *lines)
 {
-	char *rest = lines != NULL ? text_make("%s", lines) : NULL;
+	char *rest = lines != nullptr ? text_make("%s", lines) : nullptr;
 
-	for (const char *line; (line = strsep(&rest, "\r\n")) != NULL;) {
+	for (const char *line; (line = strsep(&rest, "\r\n")) != nullptr;) {
 		if (strncmp(line, SURVEY_DETAIL, strlen(SURVEY_DETAIL)) == 0) {
 			if (change->options->verbose)
 				(void)printf("note: %s: %s\n", node->name,
@@ -250,7 +250,7 @@ static void plan_print_undo(const struct change *change)
 {
 	(void)printf("Plan: take back the unfinished change, so that all nodes have " NODE_SAVED_OLD
 		     "%s.\n",
-		     change->options->edited_goal != NULL ? ", and keep the later edits" : "");
+		     change->options->edited_goal != nullptr ? ", and keep the later edits" : "");
 	if (change->options->verbose)
 		plan_print_diff(&change->job);
 	nodes_off_print_plan(&change->job);

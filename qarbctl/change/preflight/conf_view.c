@@ -42,10 +42,10 @@ bool conf_view_ask(struct config_items *items)
 	if (!LOCAL_ASK("corosync-cmapctl", "totem.", "nodelist.", "quorum."))
 		return false;
 	rest = local_output;
-	for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
+	for (char *line; (line = strsep(&rest, "\n")) != nullptr;) {
 		const char *value = strstr(line, separator);
 
-		if (value != NULL)
+		if (value != nullptr)
 			conf_view_add(items, strsep(&line, " "), value + strlen(separator));
 	}
 	config_derive_node_ids(items);
@@ -57,13 +57,13 @@ static void add_link(struct config_items *items, const struct config_items *sect
 {
 	const char *number = config_find(section, "linknumber");
 
-	if (number == NULL)
+	if (number == nullptr)
 		number = config_find(section, "ringnumber");
-	if (number == NULL)
+	if (number == nullptr)
 		number = "0";
 	for (uint32_t i = 0; i < section->count; i++)
 		conf_view_add(items,
-			      text_make(CONF_VIEW_LINK "%lu.%s", strtoul(number, NULL, 10),
+			      text_make(CONF_VIEW_LINK "%lu.%s", strtoul(number, nullptr, 10),
 					section->item[i].key),
 			      section->item[i].value);
 }
@@ -80,9 +80,9 @@ void conf_view_parse(const char *text, struct config_items *items)
 		if (in.mark == '}' && strcmp(in.path, CONF_VIEW_LINK) == 0) {
 			add_link(items, &section);
 			section.count = 0;
-		} else if (value != NULL && strcmp(in.prefix, CONF_VIEW_LINK) == 0) {
+		} else if (value != nullptr && strcmp(in.prefix, CONF_VIEW_LINK) == 0) {
 			config_add(&section, in.path + strlen(CONF_VIEW_LINK), value);
-		} else if (value != NULL) {
+		} else if (value != nullptr) {
 			conf_view_add(items, in.path, value);
 		}
 	}

@@ -36,10 +36,10 @@ const char *find_qnetd_why_unreachable(const char *host, const char *port)
 	if (error != 0)
 		return gai_strerror(error);
 	error = ENOENT;
-	for (const struct addrinfo *a = list; a != NULL && error != 0; a = a->ai_next)
+	for (const struct addrinfo *a = list; a != nullptr && error != 0; a = a->ai_next)
 		error = qnetd_connect(a);
 	freeaddrinfo(list);
-	return error != 0 ? strerror(error) : NULL;
+	return error != 0 ? strerror(error) : nullptr;
 }
 
 static struct qnetd_trial qnetd_trial_of(const struct qnetd *q)
@@ -75,7 +75,7 @@ static struct qnetd_trial qnetd_try_login(struct qnetd *q)
 	if (reply.type == QNET_INIT_REPLY && !reply.knows_keep_active_partition)
 		return (struct qnetd_trial){ FAILURE_OLD_SERVER,
 					     "it is older than corosync-qnetd 3.0.1" };
-	return (struct qnetd_trial){ FAILURE_NONE, NULL };
+	return (struct qnetd_trial){ FAILURE_NONE, nullptr };
 }
 
 struct qnetd_trial find_qnetd_try(const struct config *c)
@@ -86,7 +86,7 @@ struct qnetd_trial find_qnetd_try(const struct config *c)
 	q = (struct qnetd){ .config = c, .fd = -1 };
 	trial = qnetd_open(&q) == RC_OK ? qnetd_try_login(&q) : qnetd_trial_of(&q);
 	qnetd_close(&q);
-	if (q.credentials != NULL)
+	if (q.credentials != nullptr)
 		nssdb_close(q.credentials);
 	return trial;
 }

@@ -8,10 +8,10 @@
 
 struct qnetd_trial {
 	enum arbiter_failure failure;
-	const char *why; /* NULL with FAILURE_NONE */
+	const char *why; /* nullptr with FAILURE_NONE */
 };
 
-/* returns: NULL if the host accepts a TCP connection, or else the reason. */
+/* returns: nullptr if the host accepts a TCP connection, or else the reason. */
 const char *find_qnetd_why_unreachable(const char *host, const char *port);
 /* Connect as qarbd does, with this node's certificates, and send a login that cannot succeed. So a
  * device that runs here keeps its session and its vote. */

@@ -19,7 +19,7 @@ static const char *excluding_option(struct quorumstate state)
 		return "last_man_standing";
 	if (state.allow_downscale)
 		return "allow_downscale";
-	return NULL;
+	return nullptr;
 }
 
 void live_settings_require_votequorum(const struct job *job)
@@ -29,7 +29,7 @@ void live_settings_require_votequorum(const struct job *job)
 	if (job->before.device == NODE_QARB)
 		return;
 	option = excluding_option(corosync_timeout_ask_quorum());
-	if (option != NULL)
+	if (option != nullptr)
 		COMMAND_FAIL(
 			COMMAND_UNSAFE,
 			"corosync still runs with %s, which excludes a quorum device: remove it "
@@ -44,7 +44,7 @@ static bool has_wait_for_all(const struct node_file *file)
 
 	conf_begin(&f, file->text);
 	value = config_find(&f.items, "quorum.wait_for_all");
-	return value != NULL && strcmp(value, "0") != 0;
+	return value != nullptr && strcmp(value, "0") != 0;
 }
 
 void live_settings_votequorum(const struct job *job, struct config_problems *warnings)

@@ -37,12 +37,12 @@ static bool may_be_secret(const char *line)
 }
 
 /* The shell on the witness may print other lines, too. They are shown only if there is no key.
- * returns: the lines that are keys, or NULL. */
+ * returns: the lines that are keys, or nullptr. */
 static const char *needed_keys_pick(char *output, const char *host)
 {
 	const char *keys = "", *others = "";
 
-	for (const char *line; (line = strsep(&output, "\r\n")) != NULL;) {
+	for (const char *line; (line = strsep(&output, "\r\n")) != nullptr;) {
 		if (is_key(line))
 			keys = text_make("%s%s\n", keys, line);
 		else if (line[0] != 0 && !may_be_secret(line))
@@ -51,7 +51,7 @@ static const char *needed_keys_pick(char *output, const char *host)
 	if (keys[0] != 0)
 		return keys;
 	(void)fputs(others, stderr);
-	return NULL;
+	return nullptr;
 }
 
 static const char *needed_keys_fetch(const char *device, const struct access_key_source *source,
@@ -63,22 +63,22 @@ static const char *needed_keys_fetch(const char *device, const struct access_key
 	const char *host = source->host;
 	const char *path = source->path;
 	const char *by_hand = text_make("copy %s from there to %s on this node", path,
-					key_files_path(NULL, device, ACCESS_KEY));
-	struct ssh_login login = ssh_login_to(NULL, host, ssh_user);
+					key_files_path(nullptr, device, ACCESS_KEY));
+	struct ssh_login login = ssh_login_to(nullptr, host, ssh_user);
 	const char *key;
 	char *output;
 	int code;
 
 	login.may_ask = isatty(STDIN_FILENO);
 	(void)printf("Fetching the witness's key by ssh from %s@%s\n", login.user, host);
-	code = child_run(ssh_command(&login, (const char *const[]){ "cat", path, NULL }), &o,
+	code = child_run(ssh_command(&login, (const char *const[]){ "cat", path, nullptr }), &o,
 			 &output);
 	key = needed_keys_pick(output, host);
 	free(output);
 	if (code == SSH_FAILED || code < 0)
 		COMMAND_FAIL(COMMAND_FAILED, "'ssh %s@%s' fails: %s, and run this command again",
 			     login.user, host, by_hand);
-	if (key == NULL)
+	if (key == nullptr)
 		COMMAND_FAIL(COMMAND_FAILED,
 			     "%s has sent no key: run '%s' there, or if that is done, %s", host,
 			     source->command, by_hand);
@@ -91,7 +91,7 @@ const char *needed_keys_find(const struct config *c, uint32_t arbiter, const cha
 	const struct access_ops *ops = access_ops_of(device);
 	struct access_key_source source;
 
-	if (ops->key_source == NULL || !ops->key_source(device, &source))
+	if (ops->key_source == nullptr || !ops->key_source(device, &source))
 		return needed_keys_own(c, arbiter);
 	if (node_reaches(c, arbiter) || !failure_concerns_key(access_failure()))
 		return needed_keys_own(c, arbiter);

@@ -7,12 +7,12 @@
 
 /* Take this node's key for an arbiter, or fetch it from the witness, or end the program.
  * in: ssh_user, as for ssh_login_to().
- * returns: a line of a key file, or the credentials for a bucket; NULL if the arbiter needs no
+ * returns: a line of a key file, or the credentials for a bucket; nullptr if the arbiter needs no
  * key, or none is known. */
 const char *needed_keys_find(const struct config *c, uint32_t arbiter, const char *ssh_user);
 /* Like needed_keys_find(), but it takes only the key that this node has. */
 const char *needed_keys_own(const struct config *c, uint32_t arbiter);
-/* returns: the private CA that this node has for a bucket, or NULL. */
+/* returns: the private CA that this node has for a bucket, or nullptr. */
 const char *needed_keys_own_ca(const struct config *c, uint32_t arbiter);
 
 #endif

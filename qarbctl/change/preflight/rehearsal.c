@@ -50,7 +50,7 @@ static void require_rights(const char *unit)
 /* qarbd reads all options before it prints its version. */
 static void rehearsal_options(void)
 {
-	if (getenv("OPTIONS") != NULL && !LOCAL_ASK("sh", "-fc", "qarbd --version $OPTIONS"))
+	if (getenv("OPTIONS") != nullptr && !LOCAL_ASK("sh", "-fc", "qarbd --version $OPTIONS"))
 		COMMAND_FAIL(COMMAND_FAILED, "qarbd would not start with OPTIONS=%s: %s",
 			     getenv("OPTIONS"), local_output);
 }
@@ -67,7 +67,7 @@ static void rehearsal_qnetd(const struct config *c)
 static void rehearsal_slots(const struct job *job)
 {
 	const struct config *c = &job->after.config;
-	const struct arbiter_config *missed = NULL;
+	const struct arbiter_config *missed = nullptr;
 	uint32_t reached = 0;
 
 	for (uint32_t i = 0; i < c->policy.arbiter_count; i++) {
@@ -76,7 +76,7 @@ static void rehearsal_slots(const struct job *job)
 		else
 			missed = &c->arbiter[i];
 	}
-	if (missed == NULL)
+	if (missed == nullptr)
 		return;
 	if (job->flags.initialise)
 		COMMAND_FAIL(COMMAND_FAILED,
@@ -118,7 +118,7 @@ static uint32_t heuristic_ms(const struct node_file *file)
 	static struct conf f;
 
 	conf_begin(&f, file->text);
-	if (config_find(&f.items, config_keys[KEY_exec_sync_timeout].name) != NULL)
+	if (config_find(&f.items, config_keys[KEY_exec_sync_timeout].name) != nullptr)
 		return node_time_ms(file, KEY_exec_sync_timeout);
 	return node_time_ms(file, KEY_sync_timeout_ms) / 2;
 }
@@ -134,7 +134,8 @@ static void rehearsal_heuristic(uint32_t index, const struct check_config *k, ui
 	char buffer[CHECK_PROGRAM_SIZE];
 	char *word[ARGWORDS_MAX + 1], *output;
 
-	if (!check_is_exec(k) || argwords_split(k->program, buffer, sizeof(buffer), word) != NULL)
+	if (!check_is_exec(k) ||
+	    argwords_split(k->program, buffer, sizeof(buffer), word) != nullptr)
 		return;
 	if (child_run((const char *const *)word, &o, &output) == 0)
 		outcome.result = CHECK_PASSED;
@@ -151,7 +152,7 @@ int rehearse_main(int argc, char **argv)
 	if (argc != 3 || !number_read(argv[2], UINT32_MAX, &flags))
 		return command_refuse(COMMAND_USAGE, "rehearse is only for qarbctl itself: use "
 						     "--dry-run with a command");
-	job.flags = (struct job_flags){ 0 };
+	job.flags = (struct job_flags){};
 	job_merge_flags(&job.flags, (uint32_t)flags);
 	__fpurge(stdin);
 	job_read_texts(&job);
@@ -188,7 +189,7 @@ static void rehearsal_read(char *rest, struct check_outcome outcome[CHECKS_MAX])
 {
 	const char *last = "the rehearsal has ended without a result";
 
-	for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
+	for (char *line; (line = strsep(&rest, "\n")) != nullptr;) {
 		if (strcmp(line, PROBE_PASSED) == 0)
 			return;
 		if (strncmp(line, PROBE_CHECK, strlen(PROBE_CHECK)) == 0)
@@ -210,15 +211,15 @@ static bool in_copy(const char *unit, const struct job *job,
 
 	(void)close(input_fd);
 	memset(outcome, 0, CHECKS_MAX * sizeof(outcome[0]));
-	if (text != NULL)
+	if (text != nullptr)
 		rehearsal_read(text, outcome);
-	return text != NULL;
+	return text != nullptr;
 }
 
 void rehearsal_qarbd(const struct job *job, struct check_outcome outcome[CHECKS_MAX])
 {
 	const char *const words[] = { "rehearse", "qarbd",
-				      text_make("%u", job_pack_flags(&job->flags)), NULL };
+				      text_make("%u", job_pack_flags(&job->flags)), nullptr };
 	struct child_options o = { .function = rehearse_main, .timeout_ms = PROBE_WAIT_MS };
 	char *text;
 
@@ -238,6 +239,6 @@ void rehearsal_qdevice(const struct job *job, struct check_outcome outcome[CHECK
 
 	keyless = *job;
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
-		keyless.key[i] = NULL;
+		keyless.key[i] = nullptr;
 	(void)in_copy(QDEVICE, &keyless, outcome);
 }

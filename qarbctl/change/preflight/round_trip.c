@@ -7,13 +7,13 @@ enum { LINE_READS_MIN = 3, LINE_READS_MAX = 20, LINE_PACE_MS = 20, LINE_TIME_MS 
 
 bool round_trip_measure(const struct config *c, uint32_t arbiter, struct disk_latency *reads)
 {
-	static _Alignas(HEADWIRE_BLOCK_SIZE) uint8_t block[HEADWIRE_BLOCK_SIZE];
+	static alignas(HEADWIRE_BLOCK_SIZE) uint8_t block[HEADWIRE_BLOCK_SIZE];
 	char path[BLKDEV_PATH_SIZE];
 	uint64_t end_ms;
 	enum rc rc = RC_OK;
 	struct access io;
 
-	*reads = (struct disk_latency){ 0 };
+	*reads = (struct disk_latency){};
 	if (disk_locate(c, arbiter, path) != RC_OK || access_open(&io, path, ACCESS_READ) != RC_OK)
 		return false;
 	end_ms = clock_now_ms() + LINE_TIME_MS;

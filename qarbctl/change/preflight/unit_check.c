@@ -37,18 +37,18 @@ static bool is_of_device(const char *unit)
 	return strncmp(unit, "qarb", strlen("qarb")) == 0 || strcmp(unit, QDEVICE ".service") == 0;
 }
 
-/* returns: a foreign unit that is active, and that one of these properties names; or NULL. */
+/* returns: a foreign unit that is active, and that one of these properties names; or nullptr. */
 static const char *find_active(const char *unit, const char *properties)
 {
 	char *rest = text_make("%s", unit_property(unit, properties));
 
-	for (const char *other; (other = strsep(&rest, " \n")) != NULL;) {
+	for (const char *other; (other = strsep(&rest, " \n")) != nullptr;) {
 		if (other[0] == 0 || is_of_device(other))
 			continue;
 		if (LOCAL_ASK("systemctl", "is-active", other))
 			return other;
 	}
-	return NULL;
+	return nullptr;
 }
 
 static void require_stop(const char *unit)
@@ -56,12 +56,12 @@ static void require_stop(const char *unit)
 	const char *other = find_active(
 		unit, "RequiredBy,RequisiteOf,BoundBy,ConsistsOf,PropagatesStopTo");
 
-	if (other != NULL)
+	if (other != nullptr)
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     "a stop of %s would also stop %s: change that dependency to Wants=",
 			     unit, other);
 	other = find_active(unit, "UpheldBy");
-	if (other != NULL)
+	if (other != nullptr)
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     "%s would not stay stopped, because %s upholds it: change Upholds= to "
 			     "Wants=",
@@ -97,7 +97,7 @@ static void require_qarbd(void)
 /* A stop of the unit would leave that process running beside qarbd. */
 static void refuse_stray_qdevice(void)
 {
-	if (unit_has(QDEVICE, "SubState", "running") || local_ask_qarbd() != NULL)
+	if (unit_has(QDEVICE, "SubState", "running") || local_ask_qarbd() != nullptr)
 		return;
 	if (corosync_timeout_ask_quorum().device_votes || LOCAL_ASK(QDEVICE "-tool", "-s"))
 		COMMAND_FAIL(COMMAND_FAILED,
@@ -109,7 +109,7 @@ static bool sets_program(const char *path)
 {
 	char *rest = node_load(path);
 
-	for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
+	for (char *line; (line = strsep(&rest, "\n")) != nullptr;) {
 		line += strspn(line, " \t");
 		if (strcmp(strsep(&line, " \t="), "ExecStart") == 0)
 			return true;
@@ -123,7 +123,7 @@ static void refuse_other_program(bool by_dropin)
 {
 	char *rest = text_make("%s", unit_property(QDEVICE, "DropInPaths"));
 
-	for (const char *path; (path = strsep(&rest, " ")) != NULL;) {
+	for (const char *path; (path = strsep(&rest, " ")) != nullptr;) {
 		int order = strcmp(basename(path), basename(UNIT_DROPIN));
 		bool overrides = by_dropin ? order > 0 : order != 0;
 

@@ -45,7 +45,7 @@ static const char *unit_copy_filter(char *rest)
 {
 	const char *section = UNIT_COPY_IGNORED, *text = UNIT_COPY_IGNORED "\n";
 
-	for (const char *line; (line = strsep(&rest, "\n")) != NULL;) {
+	for (const char *line; (line = strsep(&rest, "\n")) != nullptr;) {
 		if (unit_copy_begins(line, "[Service]"))
 			section = line;
 		else if (unit_copy_begins(line, "[Unit]") || unit_copy_begins(line, "[Install]"))
@@ -83,7 +83,7 @@ char *unit_copy_run(const char *unit, const char *arguments, int input_fd)
 	bool started;
 
 	if (!unit_has_systemd() || !unit_has(unit, "LoadState", "loaded"))
-		return NULL;
+		return nullptr;
 	/* An earlier command was killed. */
 	if (access(UNIT_COPY_PATH, F_OK) == 0) {
 		(void)LOCAL_ASK("systemctl", "stop", UNITCOPY);
@@ -93,14 +93,14 @@ char *unit_copy_run(const char *unit, const char *arguments, int input_fd)
 	unit_copy_write(unit, arguments, input_fd, output);
 	started = LOCAL_ASK("systemctl", "start", UNITCOPY);
 	if (!started) {
-		status = strtol(unit_property(UNITCOPY, "ExecMainStatus"), NULL, 10);
+		status = strtol(unit_property(UNITCOPY, "ExecMainStatus"), nullptr, 10);
 		(void)LOCAL_ASK("systemctl", "reset-failed", UNITCOPY);
 	}
 	(void)unlink(UNIT_COPY_PATH);
 	if (status == EXIT_STDIN || status == EXIT_STDOUT)
-		return NULL;
+		return nullptr;
 	printed = node_load(output);
-	if (!started || printed == NULL || printed[0] == 0)
+	if (!started || printed == nullptr || printed[0] == 0)
 		COMMAND_FAIL(COMMAND_FAILED,
 			     "a program does not run with the settings of %s.service: see "
 			     "'journalctl -u " UNITCOPY "' and 'systemctl cat %s'",

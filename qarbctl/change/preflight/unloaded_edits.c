@@ -19,13 +19,13 @@ struct pending {
 	struct config_items running, before, after;
 };
 
-/* returns: the keys until the next call, or NULL if corosync does not answer. */
+/* returns: the keys until the next call, or nullptr if corosync does not answer. */
 static const struct pending *unloaded_edits_load(const struct job *job)
 {
 	static struct pending p;
 
 	if (!conf_view_ask(&p.running))
-		return NULL;
+		return nullptr;
 	conf_view_parse(job->before.text, &p.before);
 	conf_view_parse(job->after.text, &p.after);
 	return &p;
@@ -35,7 +35,7 @@ static const char *unloaded_edits_value(const struct config_items *items, const 
 {
 	const char *value = config_find(items, key);
 
-	return value != NULL ? value : "";
+	return value != nullptr ? value : "";
 }
 
 static bool unloaded_edits_differs(const struct config_items *a, const struct config_items *b,
@@ -49,22 +49,22 @@ static const char *unloaded_edits_node_id(const struct config_items *items, uint
 	return config_find(items, text_make("nodelist.node.%u.nodeid", place));
 }
 
-/* returns: the address or host name of a node on a link, or NULL. */
+/* returns: the address or host name of a node on a link, or nullptr. */
 static const char *unloaded_edits_host(const struct config_items *items, uint32_t id, uint32_t link)
 {
 	const char *found;
 
-	for (uint32_t n = 0; (found = unloaded_edits_node_id(items, n)) != NULL; n++)
-		if (strtoul(found, NULL, 10) == id)
+	for (uint32_t n = 0; (found = unloaded_edits_node_id(items, n)) != nullptr; n++)
+		if (strtoul(found, nullptr, 10) == id)
 			return config_find(items,
 					   text_make("nodelist.node.%u.ring%u_addr", n, link));
-	return NULL;
+	return nullptr;
 }
 
 static bool share_address(const struct addrinfo *one, const struct addrinfo *other)
 {
-	for (const struct addrinfo *a = one; a != NULL; a = a->ai_next)
-		for (const struct addrinfo *b = other; b != NULL; b = b->ai_next)
+	for (const struct addrinfo *a = one; a != nullptr; a = a->ai_next)
+		for (const struct addrinfo *b = other; b != nullptr; b = b->ai_next)
 			if (a->ai_addrlen == b->ai_addrlen &&
 			    memcmp(a->ai_addr, b->ai_addr, a->ai_addrlen) == 0)
 				return true;
@@ -78,9 +78,9 @@ static bool is_other_host(const char *one, const char *other)
 	struct addrinfo *a, *b;
 	bool differs = false;
 
-	if (strcmp(one, other) == 0 || getaddrinfo(one, NULL, &hints, &a) != 0)
+	if (strcmp(one, other) == 0 || getaddrinfo(one, nullptr, &hints, &a) != 0)
 		return false;
-	if (getaddrinfo(other, NULL, &hints, &b) == 0) {
+	if (getaddrinfo(other, nullptr, &hints, &b) == 0) {
 		differs = !share_address(a, b);
 		freeaddrinfo(b);
 	}
@@ -92,7 +92,7 @@ static bool is_other_host(const char *one, const char *other)
  * only the first link reliably, because it assumes one address family for all. */
 static const char *address_in_use(const char *host, uint32_t id, uint32_t link)
 {
-	bool is_name = strchr(host, ':') == NULL && host[strspn(host, "0123456789.")] != 0;
+	bool is_name = strchr(host, ':') == nullptr && host[strspn(host, "0123456789.")] != 0;
 
 	if (link != 0 || !is_name || !LOCAL_ASK("corosync-cfgtool", "-a", text_make("%u", id)))
 		return host;
@@ -114,9 +114,9 @@ static void require_links(const struct pending *p, uint32_t id)
 		const char *old = unloaded_edits_host(&p->running, id, link);
 		const char *new = unloaded_edits_host(&p->after, id, link);
 
-		if (old != NULL)
+		if (old != nullptr)
 			has_link = true;
-		if (old == NULL || new == NULL)
+		if (old == nullptr || new == nullptr)
 			continue;
 		keeps_link = true;
 		old = address_in_use(old, id, link);
@@ -140,12 +140,12 @@ static void require_links(const struct pending *p, uint32_t id)
 
 void unloaded_edits_require_reload(const struct job *job)
 {
-	const struct pending *p = job_keeps_file(job) ? NULL : unloaded_edits_load(job);
+	const struct pending *p = job_keeps_file(job) ? nullptr : unloaded_edits_load(job);
 	const char *id;
 
-	for (uint32_t n = 0; p != NULL && (id = unloaded_edits_node_id(&p->running, n)) != NULL;
-	     n++)
-		require_links(p, (uint32_t)strtoul(id, NULL, 10));
+	for (uint32_t n = 0;
+	     p != nullptr && (id = unloaded_edits_node_id(&p->running, n)) != nullptr; n++)
+		require_links(p, (uint32_t)strtoul(id, nullptr, 10));
 }
 
 /* qarbd writes votequorum's times, and clears two_node. */
@@ -191,9 +191,9 @@ static void refuse_device_keys(const struct config_items *keys)
 void unloaded_edits_rehearse(const struct job *job)
 {
 	const struct pending *p = unloaded_edits_load(job);
-	const struct config_items *keys = p != NULL ? find_keys(job, p) : NULL;
+	const struct config_items *keys = p != nullptr ? find_keys(job, p) : nullptr;
 
-	if (keys == NULL || keys->count == 0)
+	if (keys == nullptr || keys->count == 0)
 		return;
 	if (job_keeps_file(job) && job->before.device == NODE_QDEVICE)
 		refuse_device_keys(keys);
@@ -207,14 +207,14 @@ void unloaded_edits_rehearse(const struct job *job)
 		(void)fputs(". The reload applies those that need no restart.\n", stderr);
 }
 
-/* returns: the type in cmap of a key that the move to qarb removes, or else NULL. */
+/* returns: the type in cmap of a key that the move to qarb removes, or else nullptr. */
 static const char *type_of(const char *key)
 {
 	if (fnmatch(DEVICE "net.*", key, 0) == 0 || fnmatch(DEVICE "heuristics.*", key, 0) == 0)
 		return "str";
 	if (strcmp(key, DEVICE "votes") == 0 || strcmp(key, "quorum.expected_votes") == 0)
 		return "u32";
-	return strcmp(key, "quorum.two_node") == 0 ? "u8" : NULL;
+	return strcmp(key, "quorum.two_node") == 0 ? "u8" : nullptr;
 }
 
 /* corosync deletes the keys that a file lacks even if it then rejects the file. */
@@ -224,7 +224,7 @@ bool unloaded_edits_restore(const struct job *job)
 	const struct pending *p = unloaded_edits_load(job);
 	const struct config_items *keys;
 
-	if (p == NULL)
+	if (p == nullptr)
 		return false;
 	keys = find_keys(job, p);
 	deleted.count = 0;
@@ -233,7 +233,7 @@ bool unloaded_edits_restore(const struct job *job)
 
 		if (!unloaded_edits_differs(&p->before, &p->after, key))
 			continue;
-		if (config_find(&p->running, key) != NULL || type_of(key) == NULL)
+		if (config_find(&p->running, key) != nullptr || type_of(key) == nullptr)
 			return false;
 		config_add(&deleted, key, unloaded_edits_value(&p->before, key));
 	}

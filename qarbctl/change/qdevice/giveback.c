@@ -16,18 +16,18 @@
 #include "qarbctl/node/unit.h"
 #include "sys/clock.h"
 
-/* returns: the name of the node that is down, or NULL unless exactly one of two is a member. */
+/* returns: the name of the node that is down, or nullptr unless exactly one of two is a member. */
 static const char *giveback_missing_peer(const struct node_file *file)
 {
 	const struct nodelist *nodes = &file->cluster.nodes;
 	bool first, second;
 
 	if (nodes->count != 2)
-		return NULL;
+		return nullptr;
 	first = transport_is_member(&(struct change_node){ .id = nodes->node_id[0] });
 	second = transport_is_member(&(struct change_node){ .id = nodes->node_id[1] });
 	if (first == second)
-		return NULL;
+		return nullptr;
 	return file->cluster.node_name[first ? 1 : 0];
 }
 
@@ -53,7 +53,7 @@ static void giveback_print_plan(const char *peer)
 		     "  - replace qarbd by " QDEVICE " as the quorum device\n"
 		     "  - keep the qnetd as arbiter, and leave corosync.conf as it is\n",
 		     peer);
-	if (s != NULL && corosync_timeout_ask_quorum().needs_device)
+	if (s != nullptr && corosync_timeout_ask_quorum().needs_device)
 		(void)printf(
 			"warning: this node needs the device's vote, which corosync keeps for "
 			"%u ms. If corosync-qdevice has none by then, the services stop. If %s "
@@ -79,7 +79,7 @@ static bool giveback_await_vote(void)
 	(void)puts("Waiting for the vote of " QDEVICE ".");
 	while (clock_now_ms() < end_ms) {
 		if (LOCAL_ASK(QDEVICE "-tool", "-sv") &&
-		    strstr(local_output, "(cast vote)") != NULL)
+		    strstr(local_output, "(cast vote)") != nullptr)
 			return true;
 		clock_sleep_ms(TASK_POLL_MS);
 	}
@@ -114,7 +114,7 @@ int giveback_if_alone(const struct change_options *o, const struct conf *f)
 	if (!config_suits_qdevice(&f->items) || geteuid() != 0)
 		return COMMAND_GO_ON;
 	/* A run that was killed may have removed the drop-in already. */
-	if (!f->taken_over && local_ask_qarbd() == NULL)
+	if (!f->taken_over && local_ask_qarbd() == nullptr)
 		return COMMAND_GO_ON;
 	node_parse_as(&job.before, f->text, true);
 	node_parse_as(&job.after, f->text, false);
@@ -122,7 +122,7 @@ int giveback_if_alone(const struct change_options *o, const struct conf *f)
 	corosync_timeout_fit(&job.before.cluster.policy);
 	corosync_timeout_report("nothing was changed");
 	peer = giveback_missing_peer(&job.before);
-	if (peer == NULL)
+	if (peer == nullptr)
 		return COMMAND_GO_ON;
 	if (cpg_barrier_join(&job.before.cluster.nodes, &self))
 		return command_refuse(COMMAND_UNSAFE, "another node is changing the cluster");

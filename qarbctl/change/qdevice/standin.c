@@ -46,9 +46,9 @@ static const struct standin_file *standin_read(void)
 	static struct standin_file f;
 	char *text = node_load_conf(CTL_CONFIG);
 
-	conf_begin(&f.conf, text != NULL ? text : "");
+	conf_begin(&f.conf, text != nullptr ? text : "");
 	f.suits_qdevice = f.too_many = false;
-	if (text == NULL) {
+	if (text == nullptr) {
 		f.refused = access(CTL_CONFIG, F_OK) == 0;
 		(void)snprintf(f.why, sizeof(f.why), "it cannot be read: see 'qarbctl check'");
 		return &f;
@@ -81,7 +81,7 @@ static int standin_stop(void)
 {
 	const struct standin_file *f = standin_read();
 
-	if (f->refused && local_ask_qarbd() != NULL)
+	if (f->refused && local_ask_qarbd() != nullptr)
 		(void)printf("qarbd keeps running, because it could not start again with "
 			     "corosync.conf: %s\n",
 			     f->why);
@@ -96,24 +96,24 @@ static int standin_stop(void)
 	return COMMAND_DONE;
 }
 
-/* in: options, ended by NULL.  returns: only after a failure. */
+/* in: options, ended by nullptr.  returns: only after a failure. */
 static int standin_become_qdevice(const struct standin_file *f, const char *why, char **options)
 {
 	const char *argv[64] = { unit_find_qdevice(), "-f" };
 	sigset_t none;
 
 	(void)printf("qarbd does not take over, so " QDEVICE " runs: %s\n", why);
-	if (argv[0] == NULL) {
+	if (argv[0] == nullptr) {
 		(void)puts(QDEVICE " is not installed");
 		return COMMAND_FAILED;
 	}
-	for (size_t i = 0; options[i] != NULL && i + 3 < ARRAY_SIZE(argv); i++)
+	for (size_t i = 0; options[i] != nullptr && i + 3 < ARRAY_SIZE(argv); i++)
 		argv[i + 2] = options[i];
 	if (!unit_stop_qarbd())
 		return COMMAND_FAILED;
 	unit_restore_times(&f->conf.items);
 	(void)sigemptyset(&none);
-	(void)sigprocmask(SIG_SETMASK, &none, NULL);
+	(void)sigprocmask(SIG_SETMASK, &none, nullptr);
 	(void)execv(argv[0], (char *const *)(uintptr_t)argv);
 	(void)printf("%s: %s\n", argv[0], strerror(errno));
 	return COMMAND_FAILED;
@@ -123,16 +123,16 @@ static int standin_become_qdevice(const struct standin_file *f, const char *why,
  * Until then qarbd goes on with the settings of the pair. */
 static bool standin_must_hand_over(const struct standin_file *f)
 {
-	const struct ipc_status *s = f->too_many ? local_ask_qarbd() : NULL;
+	const struct ipc_status *s = f->too_many ? local_ask_qarbd() : nullptr;
 
-	return f->too_many && (s == NULL || (s->config_refused && !standin_is_needed()));
+	return f->too_many && (s == nullptr || (s->config_refused && !standin_is_needed()));
 }
 
 /* Whether the file has changed since the last call. */
 static bool standin_file_changed(void)
 {
 	static struct stat known;
-	struct stat now = { 0 };
+	struct stat now = {};
 	bool changed;
 
 	(void)stat(CTL_CONFIG, &now);
@@ -149,7 +149,7 @@ static bool standin_falls_back(const struct standin_file *f)
 	       (f->suits_qdevice && f->refused && !conf_has_key_in(&f->conf, DEVICE "qarb"));
 }
 
-/* returns: why the unit must become corosync-qdevice, or NULL. */
+/* returns: why the unit must become corosync-qdevice, or nullptr. */
 static const char *standin_hold_trial(const struct standin_file *f, bool serves)
 {
 	const char *why;
@@ -157,13 +157,13 @@ static const char *standin_hold_trial(const struct standin_file *f, bool serves)
 	/* corosync-qdevice cannot use another arbiter. */
 	if (!f->suits_qdevice) {
 		(void)node_mark(UNIT_TRIAL, false);
-		return NULL;
+		return nullptr;
 	}
 	/* If the package came while the cluster was stopped, nothing was rehearsed. */
 	why = f->refused ? f->why : harmful_settings_takeover(&f->conf.items, &f->config);
-	if (why == NULL)
+	if (why == nullptr)
 		why = takeover_judge(&f->config.policy, serves);
-	if (why != NULL) {
+	if (why != nullptr) {
 		(void)LOCAL_ASK("systemctl", "--no-reload", "disable", "qarbd");
 		(void)unit_switch_off();
 	}
@@ -174,7 +174,7 @@ static int standin_run(char **options)
 {
 	const struct timespec look = { .tv_sec = STANDIN_LOOK_S };
 	const struct standin_file *f = standin_read();
-	bool runs = local_ask_qarbd() != NULL;
+	bool runs = local_ask_qarbd() != nullptr;
 	bool on_trial = takeover_is_on_trial() && !f->too_many;
 	/* Ask now, because a Pacemaker that starts with this unit waits until it is ready. */
 	bool serves = on_trial && LOCAL_ASK("systemctl", "is-active", "pacemaker");
@@ -190,19 +190,19 @@ static int standin_run(char **options)
 	}
 	(void)sigemptyset(&term);
 	(void)sigaddset(&term, SIGTERM);
-	(void)sigprocmask(SIG_BLOCK, &term, NULL);
+	(void)sigprocmask(SIG_BLOCK, &term, nullptr);
 	/* Wants= is not enough: in a restart of this unit, systemd finds qarbd still running. */
 	(void)LOCAL_ASK("systemctl", "--no-block", "start", "qarbd");
 	(void)LOCAL_ASK("systemctl", "--no-block", "start", "qarb-fence-bridge");
 	while (!notify_ready())
 		clock_sleep_ms(STANDIN_RETRY_MS);
-	failure = on_trial ? standin_hold_trial(f, serves) : NULL;
-	if (failure != NULL)
+	failure = on_trial ? standin_hold_trial(f, serves) : nullptr;
+	if (failure != nullptr)
 		return standin_become_qdevice(f, failure, options);
 	/* While this unit is active, `crm report` asks the qnetd, and fails if there is none. */
 	if (device_model_lacks_qnetd(&f->conf.items))
 		return COMMAND_DONE;
-	while (sigtimedwait(&term, NULL, &look) != SIGTERM) {
+	while (sigtimedwait(&term, nullptr, &look) != SIGTERM) {
 		if (standin_file_changed())
 			f = standin_read();
 		if (standin_must_hand_over(f))
@@ -308,7 +308,7 @@ static int standin_may_remove(void)
 
 int standin_main(int argc, char **argv)
 {
-	(void)setvbuf(stdout, NULL, _IOLBF, 0);
+	(void)setvbuf(stdout, nullptr, _IOLBF, 0);
 	if (argc >= 2 && strcmp(argv[1], "run") == 0)
 		return standin_run(argv + 2);
 	if (argc == 2 && strcmp(argv[1], "update") == 0)

@@ -25,10 +25,10 @@ bool takeover_is_on_trial(void)
 	return access(UNIT_TRIAL, F_OK) == 0;
 }
 
-/* in: s, NULL if qarbd does not answer. */
+/* in: s, nullptr if qarbd does not answer. */
 static bool takeover_votes(const struct ipc_status *s, struct quorumstate state)
 {
-	return s != NULL && status_has_vote(s) && state.device_votes;
+	return s != nullptr && status_has_vote(s) && state.device_votes;
 }
 
 bool takeover_has_vote(void)
@@ -43,18 +43,18 @@ void takeover_decline(const char *why)
 		(void)puts(TAKEOVER_AGAIN);
 }
 
-/* returns: why the rehearsal has failed, or NULL. Then its findings were printed. */
+/* returns: why the rehearsal has failed, or nullptr. Then its findings were printed. */
 static const char *takeover_rehearse(const struct job *job)
 {
 	static const char prefix[] = "qarbctl: ";
 	struct task_reply reply = task_run_here(
 		&(struct task_call){ .job = job, .task = TASK_REHEARSE });
-	char *text = text_make("%s", reply.text != NULL ? reply.text : "");
+	char *text = text_make("%s", reply.text != nullptr ? reply.text : "");
 
 	free(reply.text);
 	if (reply.result == TASK_SUCCEEDED) {
 		(void)fputs(text, stdout);
-		return NULL;
+		return nullptr;
 	}
 	if (strncmp(text, prefix, strlen(prefix)) == 0)
 		text += strlen(prefix);
@@ -93,9 +93,9 @@ bool takeover_try(const char *text)
 	node_parse_as(&job.after, text, true);
 	job.flags = (struct job_flags){ .pause = true, .new_taken = true };
 	why = takeover_why_not_now(&job);
-	if (why == NULL && !LOCAL_RUN("install", "-D", "-m", "600", "/dev/null", UNIT_TRIAL))
+	if (why == nullptr && !LOCAL_RUN("install", "-D", "-m", "600", "/dev/null", UNIT_TRIAL))
 		why = UNIT_TRIAL " cannot be written";
-	if (why != NULL) {
+	if (why != nullptr) {
 		takeover_decline(why);
 		return false;
 	}
@@ -121,10 +121,10 @@ static bool takeover_is_stopped(void)
 	return sigpending(&pending) == 0 && sigismember(&pending, SIGTERM) == 1;
 }
 
-/* in: s, NULL if qarbd does not answer. */
+/* in: s, nullptr if qarbd does not answer. */
 static const char *takeover_why_no_vote(const struct ipc_status *s)
 {
-	if (s == NULL)
+	if (s == nullptr)
 		return "qarbd is not running";
 	if (s->disk[0].failure_code != FAILURE_NONE)
 		return text_make("qarbd cannot use the qnetd: %s", s->disk[0].failure);
@@ -134,7 +134,7 @@ static const char *takeover_why_no_vote(const struct ipc_status *s)
 /* How long to wait for the vote. Meanwhile the node would not survive the loss of its peer. */
 static uint64_t takeover_limit_ms(const struct policy *p, const struct ipc_status *s, bool serves)
 {
-	enum arbiter_failure failure = s != NULL ? s->disk[0].failure_code : FAILURE_OTHER;
+	enum arbiter_failure failure = s != nullptr ? s->disk[0].failure_code : FAILURE_OTHER;
 
 	if (failure == FAILURE_NO_KEY || failure == FAILURE_BAD_CERTIFICATE ||
 	    failure == FAILURE_OLD_SERVER)
@@ -171,5 +171,5 @@ const char *takeover_judge(const struct policy *p, bool serves)
 			return takeover_why_no_vote(s);
 		clock_sleep_ms(TASK_POLL_MS);
 	}
-	return NULL;
+	return nullptr;
 }

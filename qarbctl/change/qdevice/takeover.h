@@ -23,8 +23,8 @@ void takeover_decline(const char *why);
 
 /* For the stand-in, which has started qarbd: wait for the vote, which ends the trial.
  * in: serves, whether Pacemaker was already running.
- * returns: why corosync-qdevice must return, or NULL. A pending SIGTERM also gives NULL, and the
- * trial then goes on at the next start. */
+ * returns: why corosync-qdevice must return, or nullptr. A pending SIGTERM also gives nullptr, and
+ * the trial then goes on at the next start. */
 const char *takeover_judge(const struct policy *p, bool serves);
 
 #endif

@@ -117,7 +117,7 @@ static void join(cpg_handle_t h, const struct cpg_name *group)
 /* Handle one event of the group, or sleep for a moment. */
 static void dispatch(void)
 {
-	if (awaited != NULL)
+	if (awaited != nullptr)
 		cpg_barrier_refuse_if_claimed(awaited);
 	corosync_timeout_begin();
 	require(cpg_dispatch(handle, CS_DISPATCH_ONE_NONBLOCKING));
@@ -158,7 +158,7 @@ bool cpg_barrier_another_joins(uint32_t wait_ms)
 void cpg_barrier_claim(void)
 {
 	const struct cpg_name group = { sizeof(PEERS_CLAIM) - 1, PEERS_CLAIM };
-	cpg_callbacks_t callbacks = { NULL, NULL };
+	cpg_callbacks_t callbacks = { nullptr, nullptr };
 	cpg_handle_t claim;
 
 	corosync_timeout_begin();
@@ -235,7 +235,7 @@ uint32_t cpg_barrier_meet(uint32_t flags, uint64_t *lost)
 	corosync_timeout_end();
 	await_the_others();
 	meeting++;
-	awaited = NULL;
+	awaited = nullptr;
 	*lost |= ~members & (UINT64_MAX >> (64 - nodelist->count));
 	return gathered;
 }

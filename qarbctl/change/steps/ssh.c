@@ -31,19 +31,19 @@ static struct {
 
 static void ssh_add_all(struct ssh_line *line, const char *const words[])
 {
-	for (size_t i = 0; words[i] != NULL; i++) {
+	for (size_t i = 0; words[i] != nullptr; i++) {
 		if (line->count == SSH_WORDS_MAX)
 			abort();
 		line->word[line->count++] = words[i];
 	}
-	line->word[line->count] = NULL;
+	line->word[line->count] = nullptr;
 }
 
-#define SSH_ADD(line, ...) ssh_add_all(line, (const char *const[]){ __VA_ARGS__, NULL })
+#define SSH_ADD(line, ...) ssh_add_all(line, (const char *const[]){ __VA_ARGS__, nullptr })
 
 void ssh_check_user(const char *user)
 {
-	if (user == NULL)
+	if (user == nullptr)
 		return;
 	if (user[0] == 0 || user[0] == '-' || user[strspn(user, LETTERS_AND_DIGITS "._-@")] != 0)
 		COMMAND_FAIL(COMMAND_USAGE, "--ssh-user: must be the name of a user, of letters, "
@@ -58,9 +58,9 @@ static const char *ssh_configured_user(const char *host)
 	const char *user = "root";
 	char *text, *rest;
 
-	(void)child_run((const char *const[]){ "ssh", "-G", "--", host, NULL }, &o, &text);
+	(void)child_run((const char *const[]){ "ssh", "-G", "--", host, nullptr }, &o, &text);
 	rest = text;
-	for (const char *line; (line = strsep(&rest, "\n")) != NULL;)
+	for (const char *line; (line = strsep(&rest, "\n")) != nullptr;)
 		if (strncmp(line, key, strlen(key)) == 0)
 			user = text_make("%s", line + strlen(key));
 	free(text);
@@ -71,7 +71,7 @@ struct ssh_login ssh_login_to(const char *node_name, const char *host, const cha
 {
 	struct ssh_login login = { .host = host, .user = user, .node_name = node_name };
 
-	if (user == NULL)
+	if (user == nullptr)
 		login.user = ssh_configured_user(host);
 	login.sudo = strcmp(login.user, "root") != 0;
 	return login;
@@ -129,7 +129,7 @@ const char *const *ssh_command(const struct ssh_login *login, const char *const 
 		SSH_ADD(&line, "-oBatchMode=yes");
 	if (login->shared)
 		SSH_ADD(&line, SSH_SOCKET, "-oControlMaster=auto", "-oControlPersist=300");
-	if (login->node_name != NULL)
+	if (login->node_name != nullptr)
 		ssh_add_host_keys(&line, login->node_name);
 	SSH_ADD(&line, "-l", login->user, "--", login->host, "echo", ";");
 	if (login->sudo)

@@ -3,8 +3,6 @@
 #ifndef QARBCTL_CHANGE_STEPS_SSH_H
 #define QARBCTL_CHANGE_STEPS_SSH_H
 
-#include <stdbool.h>
-
 enum { SSH_FAILED = 255 }; /* the exit code of ssh itself */
 
 struct ssh_login {
@@ -17,10 +15,11 @@ struct ssh_login {
 	bool shared;	       /* see ssh_share() */
 };
 
-/* End the program unless the value of --ssh-user is NULL or the name of a user. */
+/* End the program unless the value of --ssh-user is nullptr or the name of a user. */
 void ssh_check_user(const char *user);
 /* Prepare a login without a password. Nothing is connected yet.
- * in: node_name, or NULL; user, or NULL for the User of ssh_config, which is root by default. */
+ * in: node_name, or nullptr; user, or nullptr for the User of ssh_config, which is root by
+ * default. */
 struct ssh_login ssh_login_to(const char *node_name, const char *host, const char *user);
 /* Let all calls with this login use one connection, because firewalls limit the number of logins.
  * The first call opens it, and so does a later one if it broke. It is closed when this program

@@ -3,9 +3,8 @@
 
 #include "qarbctl/change/tasks/park.h"
 
-static bool always(const struct job *job)
+static bool always(const struct job *)
 {
-	(void)job;
 	return true;
 }
 
@@ -80,7 +79,7 @@ static void print_keys(const struct job *job)
 	const struct config *c = &job->after.config;
 
 	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)
-		if (job->key[i] != NULL)
+		if (job->key[i] != nullptr)
 			(void)printf("       and the key of %s, where needed\n",
 				     c->arbiter[i].device);
 }

@@ -19,12 +19,12 @@ void transport_show_reply(const struct change_node *node, struct task_reply *rep
 	static const char prefix[] = "qarbctl: ";
 	char *rest = reply->text;
 
-	for (const char *line; (line = strsep(&rest, "\r\n")) != NULL;) {
+	for (const char *line; (line = strsep(&rest, "\r\n")) != nullptr;) {
 		if (strncmp(line, prefix, strlen(prefix)) == 0)
 			line += strlen(prefix);
 		if (line[0] != 0)
 			(void)command_refuse(COMMAND_FAILED, "%s: %s", node->name, line);
 	}
 	free(reply->text);
-	reply->text = NULL;
+	reply->text = nullptr;
 }

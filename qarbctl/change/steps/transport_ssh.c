@@ -55,9 +55,9 @@ static const char *ssh_name_of(const char *address)
 	char name[NI_MAXHOST];
 	int error;
 
-	if (getaddrinfo(address, NULL, &hints, &found) != 0)
+	if (getaddrinfo(address, nullptr, &hints, &found) != 0)
 		return "";
-	error = getnameinfo(found->ai_addr, found->ai_addrlen, name, sizeof(name), NULL, 0,
+	error = getnameinfo(found->ai_addr, found->ai_addrlen, name, sizeof(name), nullptr, 0,
 			    NI_NAMEREQD);
 	freeaddrinfo(found);
 	if (error != 0 || name[strspn(name, LETTERS_AND_DIGITS "._-")] != 0)

@@ -25,9 +25,9 @@ static bool file_is_of_cluster(const char *cluster)
 	static struct conf f;
 	const char *name;
 
-	conf_load(&f, NULL);
+	conf_load(&f, nullptr);
 	name = config_find(&f.items, "totem.cluster_name");
-	return name != NULL && strcmp(name, cluster) == 0;
+	return name != nullptr && strcmp(name, cluster) == 0;
 }
 
 bool task_identify(const struct job *job)
@@ -57,7 +57,7 @@ static bool has_timeout(const char *property)
 			   property) &&
 	    !local_run_pacemaker(saved, false))
 		return false;
-	return strtol(local_output, NULL, 10) != 0;
+	return strtol(local_output, nullptr, 10) != 0;
 }
 
 /* Pacemaker 3.0.2 renamed the property. */
@@ -102,7 +102,7 @@ static void refuse_conflict_with_sbd(const struct job *job)
 	const struct policy *p = &job->after.config.policy;
 	bool rises = p->sync_timeout_ms > job->before.config.policy.sync_timeout_ms;
 
-	if (!sbd_spares(NULL, p, &problems) || !sbd_allows(NULL, p, &problems))
+	if (!sbd_spares(nullptr, p, &problems) || !sbd_allows(nullptr, p, &problems))
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s", problems.line[0]);
 	if (rises && !sbd_is_in_force(p, &problems))
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s", problems.line[0]);
@@ -113,7 +113,7 @@ static bool is_old_or_new(const struct job *job, const char *text)
 	return node_same(text, job->before.text) || node_same(text, job->after.text);
 }
 
-/* returns: the path of a file that has something which the change would overwrite, or NULL. */
+/* returns: the path of a file that has something which the change would overwrite, or nullptr. */
 static const char *foreign_file(const struct job *job)
 {
 	const char *present = job->flags.others_off ? node_load_conf(CTL_CONFIG)
@@ -123,11 +123,11 @@ static const char *foreign_file(const struct job *job)
 	if (!is_old_or_new(job, present))
 		return CTL_CONFIG;
 	/* Proxmox copies an edit to the nodes only later, and only if its version is higher. */
-	if (pve != NULL)
-		return is_old_or_new(job, pve) ? NULL : NODE_PVE_CONFIG;
+	if (pve != nullptr)
+		return is_old_or_new(job, pve) ? nullptr : NODE_PVE_CONFIG;
 	if (!job->flags.resumed && node_version(present) > node_version(job->after.text))
 		return CTL_CONFIG;
-	return NULL;
+	return nullptr;
 }
 
 /* A node that died in a change still has it, although the others have ended it without that node.
@@ -150,7 +150,7 @@ bool task_unedited(const struct job *job)
 
 	if (job->flags.back)
 		refuse_undo_of_ended_change(job);
-	if (path != NULL) {
+	if (path != nullptr) {
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     "%s was edited meanwhile, and the plan would overwrite that", path);
 	}
@@ -161,19 +161,20 @@ static void refuse_foreign_file(const struct job *job)
 {
 	const char *path = foreign_file(job), *text;
 
-	if (path == NULL)
+	if (path == nullptr)
 		return;
 	text = node_load(path);
 	COMMAND_FAIL(COMMAND_UNSAFE,
 		     "%s differs from the other copies (%s): if a node was off during a change, "
 		     "run 'qarbctl arbiter sync' on one that was not; otherwise copy the right one "
 		     "to all nodes, and reload it",
-		     path, text != NULL ? diff_describe(text, job->before.text) : "it is missing");
+		     path,
+		     text != nullptr ? diff_describe(text, job->before.text) : "it is missing");
 }
 
 static void refuse_nowayout(const char *watchdog)
 {
-	if (watchdog[0] != 0 && nowayout_is(NULL, watchdog))
+	if (watchdog[0] != 0 && nowayout_is(nullptr, watchdog))
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s has nowayout, and resets the node if qarbd stops",
 			     watchdog);
 }
@@ -215,7 +216,7 @@ static const struct config *with_new_keys(const struct job *job)
 
 	c = job->after.config;
 	for (uint32_t i = 0; i < c.policy.arbiter_count; i++)
-		if (!kind_of(c.arbiter[i].device)->has_credentials && job->key[i] != NULL)
+		if (!kind_of(c.arbiter[i].device)->has_credentials && job->key[i] != nullptr)
 			(void)snprintf(c.arbiter[i].key, sizeof(c.arbiter[i].key), "%s",
 				       ctl_memory_file(job->key[i]));
 	return &c;
@@ -264,7 +265,7 @@ static void measure_new_arbiters(const struct job *job, struct config_problems *
 
 	for (uint32_t i = 0; i < c->policy.arbiter_count && policy_has_slots(&c->policy); i++) {
 		if (node_has_arbiter(&job->before.config, &c->arbiter[i]) ||
-		    access_ops_of(c->arbiter[i].device)->trial != NULL)
+		    access_ops_of(c->arbiter[i].device)->trial != nullptr)
 			continue;
 		borrow_credentials(job, i);
 		live_settings_line(c, i, warnings);
@@ -275,7 +276,7 @@ static void measure_new_arbiters(const struct job *job, struct config_problems *
 static bool passes_qarbctl_check(const char *text)
 {
 	char command[] = "check", option[] = "-c";
-	char *argv[] = { command, option, ctl_memory_file(text), NULL };
+	char *argv[] = { command, option, ctl_memory_file(text), nullptr };
 
 	return check_main(3, argv) == COMMAND_DONE;
 }
@@ -310,7 +311,7 @@ bool task_warn(const struct job *job)
 	static struct config_problems warnings;
 
 	warnings.count = 0;
-	(void)!check_warn_of_node(&job->after.config, NULL, true, &warnings);
+	(void)check_warn_of_node(&job->after.config, nullptr, true, &warnings);
 	check_patience(job, &warnings);
 	live_settings_votequorum(job, &warnings);
 	measure_new_arbiters(job, &warnings);

@@ -28,9 +28,8 @@ void corosync_timeout_report(const char *outcome)
 }
 
 /* The libraries repeat a call that a signal has interrupted, so the handler must not return. */
-static void corosync_timeout_expire(int number)
+static void corosync_timeout_expire(int)
 {
-	(void)number;
 	(void)!write(STDERR_FILENO, limit_line, strlen(limit_line));
 	_exit(COMMAND_FAILED);
 }

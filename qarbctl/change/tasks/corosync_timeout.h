@@ -19,7 +19,7 @@ void corosync_timeout_begin(void);
 void corosync_timeout_end(void);
 
 /* disk_ring_ask() and quorumstate_ask() within the limit. */
-RC_MUST_CHECK enum rc corosync_timeout_ask_ring(uint32_t node_id, struct disk_ring *ring);
+enum rc corosync_timeout_ask_ring(uint32_t node_id, struct disk_ring *ring);
 struct quorumstate corosync_timeout_ask_quorum(void);
 
 #endif

@@ -18,15 +18,13 @@
 
 enum { RELOAD_MS = 3000 };
 
-bool task_maintenance_on(const struct job *job)
+bool task_maintenance_on(const struct job *)
 {
-	(void)job;
 	return maintenance_on();
 }
 
-bool task_maintenance_off(const struct job *job)
+bool task_maintenance_off(const struct job *)
 {
-	(void)job;
 	return maintenance_off();
 }
 
@@ -233,7 +231,7 @@ static const char *why_not_granted(const struct job *job, const struct ipc_statu
 	return otherwise;
 }
 
-/* returns: why the change is not in force here, or NULL. */
+/* returns: why the change is not in force here, or nullptr. */
 static const char *why_no_vote(const struct job *job)
 {
 	static struct ipc_response r;
@@ -258,14 +256,14 @@ static const char *why_no_vote(const struct job *job)
 	/* qarbd casts a new vote only after a test of the ring. */
 	if (!corosync_timeout_ask_quorum().device_votes)
 		return "corosync does not count it";
-	return NULL;
+	return nullptr;
 }
 
 /* votequorum does not show which program has cast the vote. */
 static bool await_qdevice(void)
 {
 	for (uint32_t ms = 0; ms < TASK_SPARE_MS; ms += TASK_POLL_MS) {
-		if (corosync_timeout_ask_quorum().device_votes && local_ask_qarbd() == NULL)
+		if (corosync_timeout_ask_quorum().device_votes && local_ask_qarbd() == nullptr)
 			return true;
 		clock_sleep_ms(TASK_POLL_MS);
 	}
@@ -277,9 +275,9 @@ bool task_voting(const struct job *job)
 	if (job_goal(job)->device == NODE_QDEVICE)
 		return await_qdevice();
 	/* qarbd needs a moment to notice a reload. */
-	for (uint32_t ms = 0; ms < RELOAD_MS && why_no_vote(job) != NULL; ms += TASK_POLL_MS)
+	for (uint32_t ms = 0; ms < RELOAD_MS && why_no_vote(job) != nullptr; ms += TASK_POLL_MS)
 		clock_sleep_ms(TASK_POLL_MS);
-	return why_no_vote(job) == NULL;
+	return why_no_vote(job) == nullptr;
 }
 
 /* Without quorum, a wait for an arbiter that was dead before the change and still is saves no
@@ -302,7 +300,7 @@ bool task_await_vote(const struct job *job)
 {
 	const struct node_file *goal = job_goal(job);
 	uint64_t limit_ms = task_vote_limit_ms(&goal->config.policy);
-	const char *why = NULL;
+	const char *why = nullptr;
 
 	if (goal->device != NODE_QARB)
 		return true;
@@ -312,7 +310,7 @@ bool task_await_vote(const struct job *job)
 	}
 	for (uint64_t ms = 0; ms < limit_ms; ms += TASK_POLL_MS) {
 		why = why_no_vote(job);
-		if (why == NULL)
+		if (why == nullptr)
 			return true;
 		clock_sleep_ms(TASK_POLL_MS);
 	}

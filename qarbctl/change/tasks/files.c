@@ -21,26 +21,26 @@
 /* A key that works is never replaced. */
 bool task_needs_key(const struct job *job, uint32_t arbiter)
 {
-	return job->key[arbiter] != NULL && !node_reaches(&job->after.config, arbiter);
+	return job->key[arbiter] != nullptr && !node_reaches(&job->after.config, arbiter);
 }
 
 static const char *key_path(const struct job *job, uint32_t arbiter)
 {
 	const struct arbiter_config *a = &job->after.config.arbiter[arbiter];
 
-	return a->key[0] != 0 ? a->key : key_files_path(NULL, a->device, ACCESS_KEY);
+	return a->key[0] != 0 ? a->key : key_files_path(nullptr, a->device, ACCESS_KEY);
 }
 
 static const char *ca_path(const struct job *job, uint32_t arbiter)
 {
-	return key_files_path(NULL, job->after.config.arbiter[arbiter].device, ACCESS_CA);
+	return key_files_path(nullptr, job->after.config.arbiter[arbiter].device, ACCESS_CA);
 }
 
 static void require_write(const char *path)
 {
 	const char *why = writable_why_not(path);
 
-	if (why != NULL)
+	if (why != nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "%s", why);
 }
 
@@ -62,9 +62,10 @@ void task_require_writes(const struct job *job)
 	if (job->flags.pause)
 		task_require_unit_writes(job);
 	for (uint32_t i = 0; i < job->after.config.policy.arbiter_count; i++) {
-		const char *why = job->key[i] != NULL ? writable_why_not(key_path(job, i)) : NULL;
+		const char *why = job->key[i] != nullptr ? writable_why_not(key_path(job, i))
+							 : nullptr;
 
-		if (why != NULL && task_needs_key(job, i))
+		if (why != nullptr && task_needs_key(job, i))
 			COMMAND_FAIL(COMMAND_FAILED, "%s", why);
 	}
 }
@@ -94,9 +95,9 @@ static bool install_key(const struct job *job, uint32_t arbiter)
 {
 	const char *dir = access_ops_of(job->after.config.arbiter[arbiter].device)->key_dir;
 
-	if (dir == NULL || !LOCAL_RUN("mkdir", "-p", "-m", "700", dir))
+	if (dir == nullptr || !LOCAL_RUN("mkdir", "-p", "-m", "700", dir))
 		return false;
-	if (job->ca[arbiter] != NULL &&
+	if (job->ca[arbiter] != nullptr &&
 	    !install_file(ca_path(job, arbiter), saved_path("ca", arbiter), job->ca[arbiter]))
 		return false;
 	return install_file(key_path(job, arbiter), saved_path("key", arbiter), job->key[arbiter]);
@@ -105,7 +106,7 @@ static bool install_key(const struct job *job, uint32_t arbiter)
 static bool file_has(const char *path, const char *text)
 {
 	char *present = node_load(path);
-	bool same = present != NULL && strcmp(present, text) == 0;
+	bool same = present != nullptr && strcmp(present, text) == 0;
 
 	free(present);
 	return same;
@@ -115,7 +116,7 @@ static bool restore_file(const char *path, const char *copy)
 {
 	const char *old = node_load(copy);
 
-	if (old == NULL)
+	if (old == nullptr)
 		return true; /* The file was not replaced. */
 	if (old[0] == 0)
 		return LOCAL_RUN("rm", "-f", path);
@@ -152,9 +153,8 @@ bool task_record(const struct job *job)
 	return task_list_outdated(job) && past_changes_add(job);
 }
 
-bool task_forget(const struct job *job)
+bool task_forget(const struct job *)
 {
-	(void)job;
 	return LOCAL_RUN("rm", "-rf", NODE_SAVED);
 }
 
@@ -212,9 +212,9 @@ bool task_publish(const struct job *job)
 	/* The tools would wait for the missing nodes, and Proxmox needs quorum. */
 	if (job->flags.others_off)
 		return true;
-	if (pve != NULL && node_same(pve, goal))
+	if (pve != nullptr && node_same(pve, goal))
 		return true;
-	if (pve != NULL)
+	if (pve != nullptr)
 		return local_write(NODE_PVE_CONFIG, node_raise_version(goal, pve), 0640);
 	if (!write_config(job, goal))
 		return false;
@@ -246,7 +246,7 @@ static bool has_two_node(const struct node_file *file)
 	static struct conf f;
 
 	conf_begin(&f, file->text);
-	return config_find(&f.items, TWO_NODE) != NULL;
+	return config_find(&f.items, TWO_NODE) != nullptr;
 }
 
 /* A running sbd follows a new value of two_node, but misses that a reload deletes the key. It would

@@ -20,9 +20,9 @@ static const size_t flag_offsets[] = {
 	offsetof(struct job_flags, lacks_history),
 };
 
-_Static_assert(ARRAY_SIZE(flag_offsets) * sizeof(bool) == sizeof(struct job_flags),
-	       "every flag needs a row");
-_Static_assert(ARRAY_SIZE(flag_offsets) <= JOB_FLAG_BITS, "too many flags");
+static_assert(ARRAY_SIZE(flag_offsets) * sizeof(bool) == sizeof(struct job_flags),
+	      "every flag needs a row");
+static_assert(ARRAY_SIZE(flag_offsets) <= JOB_FLAG_BITS, "too many flags");
 
 const struct node_file *job_source(const struct job *job)
 {
@@ -66,7 +66,7 @@ static bool job_file_has(const struct node_file *file, uint32_t node_id)
 static struct members job_only_in(const struct node_file *file, const struct node_file *other)
 {
 	const struct nodelist *nodes = &file->cluster.nodes;
-	struct members only = { 0 };
+	struct members only = {};
 
 	for (uint32_t n = 0; n < nodes->count; n++)
 		if (!job_file_has(other, nodes->node_id[n]))
@@ -92,7 +92,7 @@ bool job_resizes(const struct job *job)
 struct members job_present(const struct job *job)
 {
 	const struct nodelist *nodes = &job->after.cluster.nodes;
-	struct members present = { 0 };
+	struct members present = {};
 
 	for (uint32_t n = 0; n < nodes->count; n++)
 		if (job_file_has(&job->before, nodes->node_id[n]) &&
@@ -120,7 +120,7 @@ void job_merge_flags(struct job_flags *flags, uint32_t packed)
 
 static void job_write_text(int fd, const char *text)
 {
-	if (dprintf(fd, "%s%c", text != NULL ? text : "", 0) < 0)
+	if (dprintf(fd, "%s%c", text != nullptr ? text : "", 0) < 0)
 		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
 }
 
@@ -142,7 +142,7 @@ int job_write_texts(const struct job *job)
 
 static const char *job_read_text(void)
 {
-	char *text = NULL;
+	char *text = nullptr;
 	size_t size = 0;
 	ssize_t length = getdelim(&text, &size, 0, stdin);
 
@@ -155,7 +155,7 @@ static const char *job_read_optional(void)
 {
 	const char *text = job_read_text();
 
-	return text[0] != 0 ? text : NULL;
+	return text[0] != 0 ? text : nullptr;
 }
 
 void job_read_texts(struct job *job)
@@ -167,5 +167,5 @@ void job_read_texts(struct job *job)
 		job->ca[i] = job_read_optional();
 	}
 	outdated_parse(job_read_text(), &job->absent);
-	job->sender_id = (uint32_t)strtoul(job_read_text(), NULL, 10);
+	job->sender_id = (uint32_t)strtoul(job_read_text(), nullptr, 10);
 }

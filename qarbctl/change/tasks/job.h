@@ -34,8 +34,8 @@ struct job_flags {
 
 struct job {
 	struct node_file before, after;
-	const char *key[ARBITERS_MAX]; /* each new arbiter's key or credentials, or NULL */
-	const char *ca[ARBITERS_MAX];  /* the private CA of a bucket, or NULL */
+	const char *key[ARBITERS_MAX]; /* each new arbiter's key or credentials, or nullptr */
+	const char *ca[ARBITERS_MAX];  /* the private CA of a bucket, or nullptr */
 	struct members absent;	       /* the nodes that are off, and are left out */
 	uint32_t sender_id;	       /* with catch_up: the node whose file it is */
 	struct job_flags flags;

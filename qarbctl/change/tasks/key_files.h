@@ -6,9 +6,9 @@
 #include "arbiter/access.h"
 #include "qarbctl/change/tasks/job.h"
 
-/* returns: the text of this node's file, or NULL if it has none. */
+/* returns: the text of this node's file, or nullptr if it has none. */
 const char *key_files_load(const struct arbiter_config *a, enum access_file file);
-/* in: dir, NULL for that of the kind.
+/* in: dir, nullptr for that of the kind.
  * returns: the path of the arbiter's own file; empty if its kind has no such file. */
 const char *key_files_path(const char *dir, const char *device, enum access_file file);
 

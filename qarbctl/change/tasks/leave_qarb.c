@@ -18,7 +18,7 @@ static const char *leave_value(const struct conf *f, const char *key, const char
 {
 	const char *value = config_find(&f->items, key);
 
-	return value != NULL ? value : fallback;
+	return value != nullptr ? value : fallback;
 }
 
 void task_require_qnetd(const struct job *job, const char *other_way)
@@ -29,13 +29,13 @@ void task_require_qnetd(const struct job *job, const char *other_way)
 	conf_begin(&f, job->after.text);
 	host = leave_value(&f, DEVICE "net.host", "");
 	port = leave_value(&f, DEVICE "net.port", "5403");
-	if (unit_find_qdevice() == NULL)
+	if (unit_find_qdevice() == nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "corosync-qdevice is not installed: install it%s",
 			     other_way);
 	if (job->flags.voteless)
 		return;
 	why = find_qnetd_why_unreachable(host, port);
-	if (why != NULL)
+	if (why != nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "corosync-qnetd on %s, port %s: %s: start it%s", host,
 			     port, why, other_way);
 }
@@ -93,7 +93,7 @@ static void refuse_qdevice_with_sbd(const struct job *job)
 			"sync_timeout %u is below the timeout of corosync-qdevice, so sbd could "
 			"reset a node that survives: first restore the longer times (sbd.md)",
 			p.sync_timeout_ms);
-	if (!sbd_spares(NULL, &p, &problems) || !sbd_is_in_force(&p, &problems))
+	if (!sbd_spares(nullptr, &p, &problems) || !sbd_is_in_force(&p, &problems))
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s", problems.line[0]);
 }
 
@@ -106,7 +106,7 @@ static void refuse_forgotten_device(const struct job *job)
 	if (!job->flags.lacks_history || job->after.device != NODE_NO_DEVICE)
 		return;
 	before = past_changes_find(HISTORY_SETUP).before;
-	if (before == NULL)
+	if (before == nullptr)
 		return;
 	conf_begin(&old, before);
 	if (config_has_device(&old.items))

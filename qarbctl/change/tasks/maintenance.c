@@ -12,7 +12,7 @@
 /* Pacemaker takes true, yes, y, on and 1, in either case. */
 static bool maintenance_value_is_true(const char *value)
 {
-	return strpbrk(value, "tTyY1") != NULL || strcasecmp(value, "on") == 0;
+	return strpbrk(value, "tTyY1") != nullptr || strcasecmp(value, "on") == 0;
 }
 
 bool maintenance_has_agents(void)

@@ -3,8 +3,6 @@
 #ifndef QARBCTL_CHANGE_TASKS_MAINTENANCE_H
 #define QARBCTL_CHANGE_TASKS_MAINTENANCE_H
 
-#include <stdbool.h>
-
 /* Whether Pacemaker runs, and has resources of ocf:qarb or fence_qarb. They fail without qarbd. */
 bool maintenance_has_agents(void);
 /* Whether Pacemaker runs, and maintenance mode is off or was switched on by a change. */

@@ -133,9 +133,9 @@ bool task_return_votes(const struct job *job)
 {
 	struct members present = job_present(job);
 	bool declares = job->flags.too_few && !job->flags.back && !job->flags.node_lost;
-	const char *failure = declares ? declare_others_off(&present) : NULL;
+	const char *failure = declares ? declare_others_off(&present) : nullptr;
 
-	if (failure != NULL)
+	if (failure != nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: see 'qarbctl status'", failure);
 	if (declares && !declare_await_quorum())
 		COMMAND_FAIL(COMMAND_FAILED, "there is no quorum with the usual votes");
@@ -173,7 +173,7 @@ bool task_publish_late(const struct job *job)
 {
 	const char *goal = job_goal(job)->text, *pve = node_load(NODE_PVE_CONFIG);
 
-	if (pve == NULL || node_same(pve, goal))
+	if (pve == nullptr || node_same(pve, goal))
 		return true;
 	return local_write(NODE_PVE_CONFIG, node_raise_version(goal, pve), 0640);
 }
@@ -183,7 +183,7 @@ static bool record_missed_change(const struct job *job)
 	static struct job missed;
 	const char *present = node_load_conf(CTL_CONFIG);
 
-	if (present == NULL || node_same(present, job->after.text))
+	if (present == nullptr || node_same(present, job->after.text))
 		return true;
 	node_parse(&missed.before, present);
 	node_parse(&missed.after, job->after.text);

@@ -58,7 +58,7 @@ void park_keep_quorum(const struct job *job)
 	if (!corosync_timeout_ask_quorum().quorate || !declare_is_possible())
 		return;
 	failure = declare_others_off(&present);
-	if (failure != NULL && !job->flags.back)
+	if (failure != nullptr && !job->flags.back)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: see 'qarbctl status'", failure);
 }
 
@@ -71,7 +71,7 @@ static void park_await_grace(void)
 
 		clock_sleep_ms(PARK_POLL_MS);
 		s = local_ask_qarbd();
-		if (s == NULL || !s->arb.alone || s->arb.policy.grace_ms != 0)
+		if (s == nullptr || !s->arb.alone || s->arb.policy.grace_ms != 0)
 			return;
 	}
 }
@@ -105,7 +105,7 @@ void park_await_usual_vote(const struct job *job)
 	for (uint32_t ms = 0; ms < DECREE_SETTLE_MS + TASK_SPARE_MS; ms += PARK_POLL_MS) {
 		const struct ipc_status *s = local_ask_qarbd();
 
-		if (s == NULL || !s->arb.alone)
+		if (s == nullptr || !s->arb.alone)
 			return;
 		clock_sleep_ms(PARK_POLL_MS);
 	}

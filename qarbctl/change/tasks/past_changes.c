@@ -12,15 +12,15 @@
 /* returns: a path that has the time in UTC, and that no other text has. */
 static const char *dated_path(const char *text)
 {
-	time_t now = time(NULL);
+	time_t now = time(nullptr);
 	char date[sizeof("2026-01-31T235959Z")] = "";
 	const char *path, *other;
 	struct tm tm;
 
-	if (gmtime_r(&now, &tm) != NULL)
+	if (gmtime_r(&now, &tm) != nullptr)
 		(void)strftime(date, sizeof(date), "%Y-%m-%dT%H%M%SZ", &tm);
 	path = text_make(HISTORY "/" HISTORY_COPY "%s", date);
-	for (uint32_t n = 2; (other = node_load(path)) != NULL && strcmp(other, text) != 0; n++)
+	for (uint32_t n = 2; (other = node_load(path)) != nullptr && strcmp(other, text) != 0; n++)
 		path = text_make(HISTORY "/" HISTORY_COPY "%s.%u", date, n);
 	return path;
 }
@@ -45,8 +45,8 @@ struct past_changes_change past_changes_find(enum past_changes_kind kind)
 	free(after[kind]);
 	before[kind] = node_load_conf(past_changes_path(kind, "before.conf"));
 	after[kind] = node_load_conf(past_changes_path(kind, "after.conf"));
-	if (before[kind] == NULL || after[kind] == NULL)
-		return (struct past_changes_change){ 0 };
+	if (before[kind] == nullptr || after[kind] == nullptr)
+		return (struct past_changes_change){};
 	return (struct past_changes_change){
 		.before = before[kind],
 		.after = after[kind],
@@ -60,7 +60,7 @@ static bool copy_has_arbiter(const char *name, const char *word)
 	static struct node_file copy;
 	char *text = node_load_conf(text_make(HISTORY "/%s", name));
 
-	if (text == NULL)
+	if (text == nullptr)
 		return false;
 	node_parse(&copy, text);
 	free(text);
@@ -69,9 +69,9 @@ static bool copy_has_arbiter(const char *name, const char *word)
 
 bool past_changes_had_arbiter(const char *word)
 {
-	char *rest = LOCAL_ASK("ls", HISTORY) ? local_output : NULL;
+	char *rest = LOCAL_ASK("ls", HISTORY) ? local_output : nullptr;
 
-	for (const char *name; (name = strsep(&rest, "\n")) != NULL;)
+	for (const char *name; (name = strsep(&rest, "\n")) != nullptr;)
 		if (strncmp(name, HISTORY_COPY, strlen(HISTORY_COPY)) == 0 &&
 		    copy_has_arbiter(name, word))
 			return true;
@@ -101,7 +101,7 @@ static bool is_setup(const struct job *job)
 		return job->after.device == NODE_QARB && !job->after.suits_qdevice;
 	if (job->before.device == NODE_QARB)
 		return false;
-	return !job->flags.reverts || past_changes_find(HISTORY_SETUP).before == NULL;
+	return !job->flags.reverts || past_changes_find(HISTORY_SETUP).before == nullptr;
 }
 
 bool past_changes_add(const struct job *job)

@@ -12,7 +12,7 @@ enum past_changes_kind {
 	HISTORY_SETUP, /* the change that made qarb the device */
 };
 
-/* corosync.conf before and after a change. Both are NULL if the node knows of no such change. */
+/* corosync.conf before and after a change. Both are nullptr if the node knows of no such change. */
 struct past_changes_change {
 	const char *before, *after;
 	bool before_taken_over, after_taken_over; /* as in struct conf */

@@ -42,7 +42,7 @@ static bool rehearse_is_known(const struct job *job, const struct check_config *
 }
 
 /* A check that fails may be right, as on a standby. And one that is already broken must not keep
- * the administrator from other changes.  returns: why the check forbids the change, or NULL. */
+ * the administrator from other changes.  returns: why the check forbids the change, or nullptr. */
 static const char *rehearse_judge(const struct job *job, const struct rehearsal *r, uint32_t i)
 {
 	const struct check_config *k = &job->after.config.heuristics.check[i];
@@ -55,7 +55,7 @@ static const char *rehearse_judge(const struct job *job, const struct rehearsal 
 				 k->name, now == CHECK_PASSED ? "passes" : "fails",
 				 rehearse_describe(&r->qarbd[i]));
 	if (rehearse_is_known(job, k))
-		return NULL;
+		return nullptr;
 	if (then == CHECK_NOT_STARTED)
 		return text_make("check %s: %s: %s", k->name, k->program,
 				 rehearse_describe(&r->qarbd[i]));
@@ -63,19 +63,19 @@ static const char *rehearse_judge(const struct job *job, const struct rehearsal 
 		return text_make("check %s does not end within its %u ms: give it more time, or "
 				 "let it give up sooner",
 				 k->name, k->split_timeout_ms);
-	return NULL;
+	return nullptr;
 }
 
-/* out: r.  returns: why a check forbids the change, or NULL. */
+/* out: r.  returns: why a check forbids the change, or nullptr. */
 static const char *rehearse_once(const struct job *job, struct rehearsal *r)
 {
-	const char *why = NULL;
+	const char *why = nullptr;
 
 	memset(r, 0, sizeof(*r));
 	if (job->before.device == NODE_QDEVICE)
 		rehearsal_qdevice(job, r->qdevice);
 	rehearsal_qarbd(job, r->qarbd);
-	for (uint32_t i = 0; i < job->after.config.heuristics.count && why == NULL; i++)
+	for (uint32_t i = 0; i < job->after.config.heuristics.count && why == nullptr; i++)
 		why = rehearse_judge(job, r, i);
 	return why;
 }
@@ -83,7 +83,7 @@ static const char *rehearse_once(const struct job *job, struct rehearsal *r)
 /* How long a split certainly waits for a run that begins at the loss of the token. */
 static uint32_t rehearse_split_waits_ms(const struct config *c)
 {
-	uint32_t sbd_ms = sbd_sync_limit_ms(NULL);
+	uint32_t sbd_ms = sbd_sync_limit_ms(nullptr);
 
 	if (fences_first_decide(FENCES_FIRST_SAVED).fences_first)
 		return c->policy.consensus_ms + min_u32(sbd_ms, STRETCH_MS);
@@ -124,9 +124,9 @@ static void rehearse_qarbd(const struct job *job)
 	const char *why = rehearse_once(job, &r);
 
 	/* A packet may have been lost, or a service may have moved between two runs. */
-	if (why != NULL)
+	if (why != nullptr)
 		why = rehearse_once(job, &r);
-	if (why != NULL)
+	if (why != nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "%s", why);
 	for (uint32_t i = 0; i < h->count; i++)
 		rehearse_report(job, &h->check[i], &r.qarbd[i]);

@@ -18,7 +18,7 @@ enum {
 static void reload_report(const char *const argv[])
 {
 	const char *code = strstr(local_output, "CS_ERR_");
-	const char *why = code != NULL ? code : local_output;
+	const char *why = code != nullptr ? code : local_output;
 
 	(void)command_refuse(COMMAND_FAILED, "%s %s failed: %.*s (see 'journalctl -u corosync')",
 			     argv[0], argv[1], (int)strcspn(why, "\n"), why);
@@ -29,7 +29,7 @@ static bool reload_run_tool(const char *const argv[])
 	uint64_t end_ms = clock_now_ms() + RELOAD_WAIT_MS;
 
 	while (!local_run(argv, false)) {
-		if (strstr(local_output, "CS_ERR_TRY_AGAIN") == NULL || clock_now_ms() >= end_ms)
+		if (strstr(local_output, "CS_ERR_TRY_AGAIN") == nullptr || clock_now_ms() >= end_ms)
 			return false;
 		clock_sleep_ms(RELOAD_PAUSE_MS);
 	}
@@ -38,7 +38,7 @@ static bool reload_run_tool(const char *const argv[])
 
 bool reload_corosync(void)
 {
-	static const char *const argv[] = { "corosync-cfgtool", "-R", NULL };
+	static const char *const argv[] = { "corosync-cfgtool", "-R", nullptr };
 
 	if (reload_run_tool(argv))
 		return true;
@@ -52,7 +52,7 @@ bool reload_usual_votes(const char *text)
 {
 	static struct node_file file;
 	char expected[sizeof("4294967295")];
-	const char *const argv[] = { "corosync-quorumtool", "-e", expected, NULL };
+	const char *const argv[] = { "corosync-quorumtool", "-e", expected, nullptr };
 
 	node_parse(&file, text);
 	(void)snprintf(expected, sizeof(expected), "%u",
@@ -61,7 +61,7 @@ bool reload_usual_votes(const char *text)
 		return false;
 	/* Votequorum refuses a number that would end this node's quorum, or that is below the
 	 * members' votes. In both cases there is nothing to lower. */
-	if (reload_run_tool(argv) || strstr(local_output, "CS_ERR_INVALID_PARAM") != NULL)
+	if (reload_run_tool(argv) || strstr(local_output, "CS_ERR_INVALID_PARAM") != nullptr)
 		return true;
 	reload_report(argv);
 	return false;

@@ -2,8 +2,6 @@
 #ifndef QARBCTL_CHANGE_TASKS_RELOAD_H
 #define QARBCTL_CHANGE_TASKS_RELOAD_H
 
-#include <stdbool.h>
-
 /* Have corosync read its file again, on all members. While it synchronises, this waits.
  * returns: whether this node has reloaded; the reason was printed. */
 bool reload_corosync(void);

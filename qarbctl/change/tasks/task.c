@@ -57,19 +57,18 @@ static enum task task_find(const char *word)
 }
 
 /* The process that does a task. */
-static int task_main(int argc, char **argv)
+static int task_main(int, char **argv)
 {
 	static struct job job;
 	enum task task = task_find(argv[WORD_TASK]);
 	uint64_t node_id, flags;
 
-	(void)argc;
 	if (task == TASK_NONE || !number_read(argv[WORD_NODE_ID], UINT32_MAX, &node_id) ||
 	    !number_read(argv[WORD_FLAGS], UINT32_MAX, &flags))
 		return command_refuse(COMMAND_USAGE,
 				      "step is only for qarbctl of the same release");
 	job.node_id = (uint32_t)node_id;
-	job.flags = (struct job_flags){ 0 };
+	job.flags = (struct job_flags){};
 	job_merge_flags(&job.flags, (uint32_t)flags);
 	__fpurge(stdin); /* the rest of the answer to the question */
 	job_read_texts(&job);
@@ -109,7 +108,7 @@ int step_main(int argc, char **argv)
 				      "has " QARB_VERSION);
 	code = child_run(words, &o, &text);
 	rest = text;
-	for (const char *line; (line = strsep(&rest, "\r\n")) != NULL;)
+	for (const char *line; (line = strsep(&rest, "\r\n")) != nullptr;)
 		if (line[0] != 0)
 			(void)printf(TASK_SAYS "%s\n", line);
 	free(text);
@@ -117,7 +116,7 @@ int step_main(int argc, char **argv)
 	return code >= COMMAND_DONE && code <= COMMAND_NOT_PERMITTED ? code : COMMAND_FAILED;
 }
 
-/* out: words, the command line from "step" on, ended by NULL. */
+/* out: words, the command line from "step" on, ended by nullptr. */
 static void task_make_words(const struct task_call *call, const char *words[WORD_COUNT + 1])
 {
 	words[WORD_STEP] = "step";
@@ -125,7 +124,7 @@ static void task_make_words(const struct task_call *call, const char *words[WORD
 	words[WORD_TASK] = tasks[call->task].word;
 	words[WORD_NODE_ID] = text_make("%u", call->node_id);
 	words[WORD_FLAGS] = text_make("%u", job_pack_flags(&call->job->flags));
-	words[WORD_COUNT] = NULL;
+	words[WORD_COUNT] = nullptr;
 }
 
 /* The caller must close input_fd. */
@@ -146,7 +145,7 @@ struct task_reply task_run_here(const struct task_call *call)
 {
 	struct child_options o = task_make_options(call);
 	const char *words[WORD_COUNT + 1];
-	struct task_reply reply = { 0 };
+	struct task_reply reply = {};
 
 	o.function = task_main;
 	o.drop_stdout = true;
@@ -163,7 +162,7 @@ static bool task_find_answer(const char *output, const char *const words[],
 	char *rest = text_make("%s", output);
 	const char *said = "";
 
-	for (const char *line; (line = strsep(&rest, "\r\n")) != NULL;) {
+	for (const char *line; (line = strsep(&rest, "\r\n")) != nullptr;) {
 		if (strncmp(line, TASK_SAYS, strlen(TASK_SAYS)) == 0)
 			said = text_make("%s%s\n", said, line + strlen(TASK_SAYS));
 		for (enum task_result r = 0; r < ARRAY_SIZE(result_words); r++) {
@@ -179,7 +178,7 @@ static bool task_find_answer(const char *output, const char *const words[],
 /* A forced command or a broken shell ends in the same way, whatever it is asked to run. */
 static bool task_reaches_qarbctl(const struct ssh_login *login)
 {
-	static const char *const command[] = { "qarbctl", "--version", NULL };
+	static const char *const command[] = { "qarbctl", "--version", nullptr };
 	const struct child_options o = { .timeout_ms = TASK_SPARE_MS, .interrupt = &local_signal };
 	char *output;
 	int code = child_run(ssh_command(login, command), &o, &output);
@@ -212,10 +211,10 @@ struct task_reply task_run_by_ssh(const struct task_call *call, const struct ssh
 
 	task_make_words(call, words);
 	code = child_run(ssh_command(login, command), &o, &output);
-	if (output == NULL)
+	if (output == nullptr)
 		output = strdup(text_make("ssh: %s", strerror(errno)));
 	(void)close(o.input_fd);
-	if (output == NULL)
+	if (output == nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
 	if (task_find_answer(output, words, &reply)) {
 		free(output);

@@ -40,7 +40,7 @@ enum task_result {
 
 struct task_reply {
 	enum task_result result;
-	char *text;	/* what the task printed, for the caller to free; may be NULL */
+	char *text;	/* what the task printed, for the caller to free; may be nullptr */
 	bool not_found; /* with TASK_NOT_RUN: the shell has found no qarbctl */
 };
 

@@ -72,7 +72,7 @@ static const struct {
 	CAUSE(HEADER_LOST, DISK_SILENT, NONE),
 	CAUSE(NO_RECORD, WITNESS_RECORD, WITNESS_RECORD),
 };
-_Static_assert(ARRAY_SIZE(causes) == FAILURE_COUNT, "a failure has no problem");
+static_assert(ARRAY_SIZE(causes) == FAILURE_COUNT, "a failure has no problem");
 
 /* The same causes have other remedies with another kind of arbiter. */
 static const struct {
@@ -128,14 +128,14 @@ static void raise_renewal(struct health *h)
 }
 
 /* The witness refuses this command if it has a key for the cluster, or has revoked one.
- * returns: the beginning of an advice, or NULL. */
+ * returns: the beginning of an advice, or nullptr. */
 static const char *return_of_the_key(const struct ipc_disk *d)
 {
 	const struct access_ops *ops = access_ops_of(d->device);
 	struct access_key_source source;
 
 	if (d->rejected_key[0] == 0 || !ops->key_source(d->device, &source))
-		return NULL;
+		return nullptr;
 	return text_make("if the witness was installed again, run 'ssh root@%s %s --from=- <%s'; "
 			 "otherwise ",
 			 text_argument(source.host), source.command,
@@ -175,7 +175,7 @@ static void raise_not_shared(struct health *h, uint32_t k, struct problem_facts 
 		const struct peer_status *p = disk_status_peer(&h->s->arb.disk[k],
 							       h->node[i].node_id);
 
-		f->nodes |= p != NULL && p->unshared ? slot_bit(i) : 0;
+		f->nodes |= p != nullptr && p->unshared ? slot_bit(i) : 0;
 	}
 	f->what = f->nodes != 0 ? health_names(h, f->nodes, false, "and") : "the other nodes";
 	if (f->nodes != 0 && (f->nodes & h->members) == 0)

@@ -66,13 +66,14 @@ static void renew_check(const struct health *h, struct crmcheck *check)
 {
 	static uint64_t checked;
 	const char *cib = health_cib(h);
-	uint64_t digest = cib != NULL ? digest_inputs() : 0;
+	uint64_t digest = cib != nullptr ? digest_inputs() : 0;
 
 	/* If the CIB manager hangs, wait for it only once. */
 	if (health_cib_hangs())
 		*check = (struct crmcheck){ .result = CRMCHECK_TIMED_OUT };
-	else if (cib == NULL || digest != checked || check->result != CRMCHECK_DONE)
-		crmcheck_run(NULL, cib != NULL ? CIB_CHECK_WAIT_MS : HEALTH_URGENT_WAIT_MS, check);
+	else if (cib == nullptr || digest != checked || check->result != CRMCHECK_DONE)
+		crmcheck_run(nullptr, cib != nullptr ? CIB_CHECK_WAIT_MS : HEALTH_URGENT_WAIT_MS,
+			     check);
 	checked = digest;
 }
 

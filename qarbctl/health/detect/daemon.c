@@ -22,13 +22,13 @@ static bool corosync_runs(void)
 
 static bool is_too_large_for_qnetd(const struct config_items *items)
 {
-	return config_find(items, text_make("nodelist.node.%d.nodeid", QNETD_NODES_MAX)) != NULL;
+	return config_find(items, text_make("nodelist.node.%d.nodeid", QNETD_NODES_MAX)) != nullptr;
 }
 
 /* With a qnetd, the file is the same for both programs. */
 static bool belongs_to_qdevice(const struct health_file *file)
 {
-	if (file->items == NULL || !config_suits_qdevice(file->items))
+	if (file->items == nullptr || !config_suits_qdevice(file->items))
 		return false;
 	return is_too_large_for_qnetd(file->items) || qdevice_is_locked(QDEVICE_DIR) ||
 	       !unit_is_standin();
@@ -36,7 +36,7 @@ static bool belongs_to_qdevice(const struct health_file *file)
 
 static void raise_not_set_up(struct health *h, const struct config_items *items)
 {
-	struct problem_facts facts = { 0 };
+	struct problem_facts facts = {};
 
 	if (is_too_large_for_qnetd(items))
 		facts.value =
@@ -51,9 +51,9 @@ static bool check_file(struct health *h)
 
 	if (belongs_to_qdevice(file))
 		raise_not_set_up(h, file->items);
-	else if (file->error != NULL)
+	else if (file->error != nullptr)
 		PROBLEM_RAISE(h, CONFIG_INVALID, .detail = file->error);
-	else if (file->items != NULL && !file->has_qarb)
+	else if (file->items != nullptr && !file->has_qarb)
 		PROBLEM_RAISE(h, NO_ARBITER, 0);
 	else
 		return false;
@@ -62,8 +62,8 @@ static bool check_file(struct health *h)
 
 struct others {
 	const char *missing;		 /* the names of the nodes that are not members, or "" */
-	const char *voter;		 /* a member for which a quorum device votes, or NULL */
-	const struct health_node *taker; /* a member that runs alone, or NULL */
+	const char *voter;		 /* a member for which a quorum device votes, or nullptr */
+	const struct health_node *taker; /* a member that runs alone, or nullptr */
 };
 
 /* Does a member have more votes than entry i of this node's list gives it? */
@@ -71,9 +71,10 @@ static bool has_taken_votes(const struct config_items *items, uint32_t i, uint32
 {
 	const char *listed = config_find(items, text_make("nodelist.node.%u.quorum_votes", i));
 
-	if (listed == NULL)
+	if (listed == nullptr)
 		listed = config_find(items, "quorum.votes");
-	return quorumstate_of(node_id).votes > (listed != NULL ? strtoul(listed, NULL, 10) : 1);
+	return quorumstate_of(node_id).votes >
+	       (listed != nullptr ? strtoul(listed, nullptr, 10) : 1);
 }
 
 /* During a change the file may be one that qarbd would refuse, so only the node list is read. */
@@ -83,21 +84,21 @@ static struct others ask_about_others(void)
 	const struct config_items *items = health_file()->items;
 	struct others o = { .missing = "" };
 
-	if (items == NULL)
+	if (items == nullptr)
 		return o;
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		const char *text = config_find(items, text_make("nodelist.node.%u.nodeid", i));
 		const char *name = config_find(items, text_make("nodelist.node.%u.name", i));
-		uint32_t id = text != NULL ? (uint32_t)strtoul(text, NULL, 10) : 0;
+		uint32_t id = text != nullptr ? (uint32_t)strtoul(text, nullptr, 10) : 0;
 		struct disk_ring ring;
 
 		if (id == 0 || disk_ring_ask(id, &ring) != RC_OK)
 			continue;
-		name = name != NULL ? text_make("%s", name) : text_make("node %u", id);
+		name = name != nullptr ? text_make("%s", name) : text_make("node %u", id);
 		if (!ring.joined)
 			o.missing = o.missing[0] != 0 ? text_make("%s and %s", o.missing, name)
 						      : name;
-		else if (o.voter == NULL && quorumstate_of(id).device_votes)
+		else if (o.voter == nullptr && quorumstate_of(id).device_votes)
 			o.voter = name;
 		if (ring.joined && has_taken_votes(items, i, id)) {
 			taker.node_id = id;
@@ -117,9 +118,9 @@ static void check_change(struct health *h)
 
 	if (quorum.answers)
 		others = ask_about_others();
-	if (others.voter == NULL && others.taker != NULL)
+	if (others.voter == nullptr && others.taker != nullptr)
 		PROBLEM_RAISE(h, ALONE, .node = others.taker);
-	if (others.voter != NULL && !quorum.device_votes)
+	if (others.voter != nullptr && !quorum.device_votes)
 		PROBLEM_RAISE(h, CHANGE_BEHIND, .value = others.voter);
 	else if (others.missing[0] != 0 && access(NODE_SAVED_ABSENT, F_OK) != 0)
 		PROBLEM_RAISE(h, CHANGE_STRANDED, .value = others.missing);

@@ -72,7 +72,7 @@ static void check_failure(struct health *h, xmlXPathContext *x, xmlNode *failure
 	else if (!crm_mon_holds(x, failure, a->done))
 		return; /* The owner has switched it off. */
 	verdict_count_unchecked(h, is_down(h, resource) ? h->members : h->members & ~member);
-	facts.node = member != 0 ? &h->node[slot_first(member)] : NULL;
+	facts.node = member != 0 ? &h->node[slot_first(member)] : nullptr;
 	problem_raise(h, PROBLEM_ACTION_FAILED, &facts);
 }
 
@@ -91,7 +91,7 @@ static void check_failures(struct health *h, xmlXPathContext *x, const struct ta
 static void check_fenced(struct health *h, xmlXPathContext *x, struct health_node *n)
 {
 	long long end_s = crm_mon_end_s(x, crm_mon_root(x), FENCINGS "[@status='success']");
-	long long ago_s = time(NULL) - end_s - 1;
+	long long ago_s = time(nullptr) - end_s - 1;
 
 	if (end_s != 0)
 		health_note_fenced(h, n, ago_s > 0 ? (uint64_t)ago_s * 1000 : 0);
@@ -143,9 +143,9 @@ static void check_unlisted(struct health *h, xmlXPathContext *x)
 
 void detect_failed_actions(struct health *h)
 {
-	xmlXPathContext *x = health_sees_pacemaker(h) ? crm_mon_open(h) : NULL;
+	xmlXPathContext *x = health_sees_pacemaker(h) ? crm_mon_open(h) : nullptr;
 
-	if (x == NULL)
+	if (x == nullptr)
 		return;
 	services_list(h, x);
 	check_fencings(h, x);

@@ -15,7 +15,7 @@ struct node_answer {
 static struct answers {
 	uint64_t digest, drbd_digest;
 	uint64_t until_ms;
-	const char *failure; /* of any simulation, or NULL */
+	const char *failure; /* of any simulation, or nullptr */
 	struct members asked;
 	struct node_answer node[NODES_MAX]; /* in the order of `asked` */
 } answers;
@@ -24,12 +24,12 @@ static struct answers {
 static uint64_t ban(const struct cibservices_cluster *c, enum cibobstacle_kind kind, const char *id,
 		    uint32_t node_id)
 {
-	if (c != NULL)
+	if (c != nullptr)
 		cibobstacle_add_reported(c, kind, id, node_id);
 	return cibsimulate_digest(text_make("%d %u %s", (int)kind, node_id, id));
 }
 
-/* Ban each resource from the nodes that could not start it.  in: c, or NULL for only the result.
+/* Ban each resource from the nodes that could not start it.  in: c, or nullptr for only the result.
  * returns: a number that changes with these bans. */
 static uint64_t ban_missing(const struct health *h, const struct cibservices_cluster *c)
 {
@@ -39,11 +39,11 @@ static uint64_t ban_missing(const struct health *h, const struct cibservices_clu
 		const char *answer = inquiry_known()->answer[i], *at, *line;
 		uint32_t node_id = h->node[i].node_id;
 
-		for (at = answer; (line = inquiry_next_line(&at, "lacks ")) != NULL;)
+		for (at = answer; (line = inquiry_next_line(&at, "lacks ")) != nullptr;)
 			digest += ban(c, OBSTACLE_MISSING, line, node_id);
-		for (at = answer; (line = inquiry_next_line(&at, "masks ")) != NULL;)
+		for (at = answer; (line = inquiry_next_line(&at, "masks ")) != nullptr;)
 			digest += ban(c, OBSTACLE_MASKED, line, node_id);
-		for (at = answer; (line = inquiry_next_line(&at, "rejects ")) != NULL;)
+		for (at = answer; (line = inquiry_next_line(&at, "rejects ")) != nullptr;)
 			digest += ban(c, OBSTACLE_UNREADY, line, node_id);
 	}
 	return digest;
@@ -61,7 +61,7 @@ static void ask_about_each(struct cibloss_cluster *cluster, const struct members
 
 static void renew_answers(const struct health *h, const char *cib, const struct members *nodes)
 {
-	uint64_t digest = health_cib_digest() + ban_missing(h, NULL);
+	uint64_t digest = health_cib_digest() + ban_missing(h, nullptr);
 	uint64_t drbd_digest;
 	bool same_question = digest == answers.digest && members_same(nodes, &answers.asked) &&
 			     clock_now_ms() < answers.until_ms;
@@ -144,7 +144,7 @@ static bool alarm_voids_failover(const struct health *h)
 /* returns: the members for which an answer could make the verdict or the promises worse. */
 static struct members nodes_in_question(const struct health *h)
 {
-	struct members nodes = { 0 };
+	struct members nodes = {};
 
 	if (alarm_voids_failover(h))
 		return nodes;
@@ -156,14 +156,14 @@ static struct members nodes_in_question(const struct health *h)
 
 static void check_cib(struct health *h, const char *cib, const struct members *nodes)
 {
-	uint64_t missing = ban_missing(h, NULL);
+	uint64_t missing = ban_missing(h, nullptr);
 
 	/* The nodes seldom have news, so the scheduler works while they do. */
 	renew_answers(h, cib, nodes);
 	(void)inquiry_await(h);
-	if (ban_missing(h, NULL) != missing)
+	if (ban_missing(h, nullptr) != missing)
 		renew_answers(h, cib, nodes);
-	if (answers.failure != NULL)
+	if (answers.failure != nullptr)
 		health_raise_unchecked(h, answers.failure);
 	detect_fence_devices(h, cib);
 	for (uint32_t k = 0; k < nodes->count; k++)
@@ -180,7 +180,7 @@ void detect_failover(struct health *h)
 	if (!health_sees_pacemaker(h))
 		return;
 	cib = health_cib(h);
-	if (cib != NULL)
+	if (cib != nullptr)
 		check_cib(h, cib, &nodes);
 	else
 		health_raise_unchecked(h, "cibadmin has failed");

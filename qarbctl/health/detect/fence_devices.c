@@ -10,7 +10,7 @@
 struct survey {
 	struct health *h;
 	const struct cibservices_cluster *c;
-	const xmlNode *failed; /* one that has failed on another member, or NULL */
+	const xmlNode *failed; /* one that has failed on another member, or nullptr */
 	const char *failure;   /* how */
 	bool doubtful;	       /* one has failed on any member, and runs nowhere */
 };
@@ -43,7 +43,7 @@ static bool pacemaker_may_start(const struct health *h, const struct cibservices
 	return h->missing == 0 && h->able == h->members;
 }
 
-/* returns: the last operation of the device that has failed on this node, or NULL. */
+/* returns: the last operation of the device that has failed on this node, or nullptr. */
 static const xmlNode *last_failure(const xmlNode *state, const xmlNode *device)
 {
 	const xmlNode *history = cibservices_child_with(cibservices_histories(state),
@@ -54,27 +54,27 @@ static const xmlNode *last_failure(const xmlNode *state, const xmlNode *device)
 }
 
 /* A failed monitor stays in the history after a restart that has cured it.
- * returns: the words for {value}, or NULL if the device has not failed on this node. */
+ * returns: the words for {value}, or nullptr if the device has not failed on this node. */
 static const char *failure_on(const struct health *h, const struct cibservices_cluster *c,
 			      const xmlNode *state, const xmlNode *device)
 {
 	if (!cibrunning_is_member(state))
-		return NULL;
+		return nullptr;
 	if (cibrunning_start_failed(c, state, device))
 		return "to start";
 	if (cibvalue_number(cibxml_attribute(last_failure(state, device), "interval"), 0) != 0 &&
 	    !runs_anywhere(c, device) && pacemaker_may_start(h, c, device))
 		return "its monitor";
-	return NULL;
+	return nullptr;
 }
 
 static const char *failure_anywhere(const struct health *h, const struct cibservices_cluster *c,
 				    const xmlNode *device)
 {
-	const char *failure = NULL;
+	const char *failure = nullptr;
 
 	for (CIBXML_EACH(state, c->status, "node_state"))
-		if (failure == NULL)
+		if (failure == nullptr)
 			failure = failure_on(h, c, state, device);
 	return failure;
 }
@@ -88,7 +88,7 @@ static bool may_have_fenced_since(struct health *h, const struct cibdevice *d, l
 	bool fenced = false;
 	int count;
 
-	if (x == NULL)
+	if (x == nullptr)
 		return false;
 	found = crm_mon_select(x, CRM_MON_FENCINGS "[@status='success'][not(" CRM_MON_BY_HAND ")]",
 			       &count);
@@ -115,9 +115,9 @@ static bool device_works(const struct cibdevice *d, const xmlNode *node, void *u
 		return false;
 	if (cibdevice_is_disabled(d))
 		return true;
-	if (failure_anywhere(s->h, s->c, d->rsc) != NULL && !runs_anywhere(s->c, d->rsc))
+	if (failure_anywhere(s->h, s->c, d->rsc) != nullptr && !runs_anywhere(s->c, d->rsc))
 		s->doubtful = true;
-	if (failure == NULL)
+	if (failure == nullptr)
 		return true;
 	s->failed = d->rsc;
 	s->failure = failure;
@@ -138,13 +138,13 @@ static void check_node(struct health *h, const struct cibservices_cluster *c, ui
 	};
 	enum cibdevice_answer fenced;
 
-	if (cibxml_attribute(q.target, "uname") == NULL)
+	if (cibxml_attribute(q.target, "uname") == nullptr)
 		return;
 	fenced = cibfencer_judge(&q).fenced;
 	if (fenced == CIBDEVICE_NO) {
 		verdict_depends_on(h, slot_bit(i));
 		verdict_count_exposed(h);
-		if (s.failed != NULL)
+		if (s.failed != nullptr)
 			PROBLEM_RAISE(h, FENCE_DEVICE_FAILED, .node = n,
 				      .what = cibxml_id(s.failed), .value = s.failure,
 				      .detail = text_make("%s has no working fence device",
@@ -165,7 +165,7 @@ static bool is_recurring_monitor(const xmlNode *op)
 	if (!cibxml_has(op, "name", "monitor") ||
 	    cibvalue_truth(cibxml_attribute(op, "enabled")) == 0)
 		return false;
-	return interval != NULL && strpbrk(interval, "123456789") != NULL;
+	return interval != nullptr && strpbrk(interval, "123456789") != nullptr;
 }
 
 static bool lacks_monitor(const struct cibdevice *d)
@@ -193,7 +193,7 @@ static void check_device(struct health *h, const struct cibservices_cluster *c, 
 	if (runs_anywhere(c, rsc)) {
 		if (lacks_monitor(&d))
 			PROBLEM_RAISE(h, FENCE_UNMONITORED, .what = cibxml_id(rsc));
-	} else if (failure != NULL) {
+	} else if (failure != nullptr) {
 		if (!health_has(h, PROBLEM_FENCE_DEVICE_FAILED))
 			PROBLEM_RAISE(h, FENCE_DEVICE_FAILED, .what = cibxml_id(rsc),
 				      .value = failure);
@@ -214,7 +214,7 @@ void detect_fence_devices(struct health *h, const char *text)
 		FOR_EACH_SLOT (i, h->members)
 			check_node(h, &c, i);
 	resources = cibxml_child(c.configuration, "resources");
-	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n))
+	for (const xmlNode *n = resources; n != nullptr; n = cibxml_walk(resources, n))
 		if (cibdevice_is(c.ids, n))
 			check_device(h, &c, n);
 	cibservices_close(&c);

@@ -16,9 +16,9 @@ void detect_harmful_settings(struct health *h)
 				    .config = health_file()->config };
 	struct harm harm;
 
-	if (facts.config == NULL)
+	if (facts.config == nullptr)
 		return;
-	facts.nowayout = nowayout_is(NULL, facts.config->watchdog);
+	facts.nowayout = nowayout_is(nullptr, facts.config->watchdog);
 	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++)
 		if (blkdev_path_is_multipath(h->s->disk[k].device))
 			facts.multipath |= 1U << k;

@@ -21,12 +21,12 @@ static uint64_t first_hung(const char *const names[NODES_MAX], uint64_t nodes)
 
 static bool may_ask(const struct health *h)
 {
-	const xmlNode *cib = health_cib(h) != NULL ? health_cib_root() : NULL;
+	const xmlNode *cib = health_cib(h) != nullptr ? health_cib_root() : nullptr;
 	const xmlNode *configuration = cibxml_child(cib, "configuration");
 	xmlHashTable *ids = cibxml_index(configuration);
-	bool may = cib != NULL && !fences_first_has_diskless_sbd(ids, configuration);
+	bool may = cib != nullptr && !fences_first_has_diskless_sbd(ids, configuration);
 
-	xmlHashFree(ids, NULL);
+	xmlHashFree(ids, nullptr);
 	return may;
 }
 

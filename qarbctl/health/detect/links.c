@@ -17,11 +17,11 @@ static bool can_hide_dead_link(const struct health *h)
 	if (members > 3)
 		return true;
 	items = health_file()->items;
-	if (items == NULL)
+	if (items == nullptr)
 		return true;
 	/* Corosync demands that all nodes have the same links. */
 	for (uint32_t link = 1; link < LINKS_MAX; link++)
-		if (config_find(items, text_make("nodelist.node.0.ring%u_addr", link)) != NULL)
+		if (config_find(items, text_make("nodelist.node.0.ring%u_addr", link)) != nullptr)
 			return true;
 	return false;
 }

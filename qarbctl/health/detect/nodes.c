@@ -66,7 +66,7 @@ static enum problem_id problem_of_missing(const struct health *h, const struct h
 	return PROBLEM_NODE_DOWN;
 }
 
-/* returns: NULL if nothing more is known. */
+/* returns: nullptr if nothing more is known. */
 static const char *detail_of_split(const struct health *h, const struct health_node *n)
 {
 	const struct arb_status *a = &h->s->arb;
@@ -77,7 +77,7 @@ static const char *detail_of_split(const struct health *h, const struct health_n
 	/* Until the split is decided, the other side shows the vote of the old membership. */
 	if (n->vote == ANSWER_YES && a->reason != REASON_UNDECIDED)
 		return "that side has the vote, and may fence this node";
-	return NULL;
+	return nullptr;
 }
 
 static enum problem_id problem_of_unable(enum unable unable)
@@ -112,9 +112,9 @@ static const char *detail_of_unable(const struct health *h, const struct health_
 				    enum unable unable)
 {
 	bool names_wait = n == h->this_node && !has_quorum_without_some(h);
-	const char *wait = names_wait ? boot_wait_reason() : NULL;
+	const char *wait = names_wait ? boot_wait_reason() : nullptr;
 
-	return wait != NULL ? wait : status_unable(unable);
+	return wait != nullptr ? wait : status_unable(unable);
 }
 
 void health_raise_unable(struct health *h, uint32_t i, enum unable unable)
@@ -226,7 +226,7 @@ static bool uses_other_arbiters(const struct health *h, const struct health_node
 /* The check that the key `gateway` adds has that name. */
 static bool gateway_fails(const struct health *h)
 {
-	return strstr(text_make(", %s,", h->s->failing), ", gateway,") != NULL;
+	return strstr(text_make(", %s,", h->s->failing), ", gateway,") != nullptr;
 }
 
 /* The fenced loser of a split boots into a cold start, although the cluster was not down. That
@@ -248,9 +248,9 @@ static void raise_cold_start(struct health *h)
  * comes first. */
 static uint32_t first_node(const struct health *h)
 {
-	bool waits = h->s->arb.quorate && h->missing == 0 && boot_wait_reason() != NULL;
+	bool waits = h->s->arb.quorate && h->missing == 0 && boot_wait_reason() != nullptr;
 
-	return waits && h->this_node != NULL ? (uint32_t)(h->this_node - h->node) + 1 : 0;
+	return waits && h->this_node != nullptr ? (uint32_t)(h->this_node - h->node) + 1 : 0;
 }
 
 void detect_nodes(struct health *h)
@@ -288,6 +288,6 @@ void detect_nodes(struct health *h)
 			      .what = "a node has release 0.5.0 and may serve alone: upgrade it");
 	else if (a->reason == REASON_COLD_START)
 		raise_cold_start(h);
-	else if (has_quorum_without_some(h) && boot_wait_reason() != NULL)
+	else if (has_quorum_without_some(h) && boot_wait_reason() != nullptr)
 		PROBLEM_RAISE(h, COLD_START, .nodes = h->missing, .what = boot_wait_reason());
 }

@@ -19,7 +19,7 @@ void health_mark_outdated(struct health *h)
 	uint32_t all = (1U << h->s->arb.arbiter_count) - 1;
 	struct members outdated, unretired;
 
-	if (!outdated_load(OUTDATED, &outdated) || h->this_node == NULL)
+	if (!outdated_load(OUTDATED, &outdated) || h->this_node == nullptr)
 		return;
 	(void)outdated_load(OUTDATED_UNRETIRED, &unretired);
 	for (uint32_t i = 0; i < h->s->node_count; i++) {
@@ -77,13 +77,13 @@ const char *health_last_resort(const struct health *h)
 	bool without_arbiter = h->lost != 0 && !status_current(h->s);
 
 	if (!status_has_corosync(h->s))
-		return NULL;
+		return nullptr;
 	if ((h->members & h->self) == 0 || h->missing == 0 ||
 	    health_has(h, PROBLEM_ARBITER_RETIRED) || health_has(h, PROBLEM_UNSHARED_WITH_ABSENT))
-		return NULL;
+		return nullptr;
 	for (uint32_t i = 0; i < h->s->node_count; i++)
 		if ((h->missing & slot_bit(i)) != 0 && h->node[i].reached != 0)
-			return NULL;
+			return nullptr;
 	for (uint32_t i = 0; i < h->problem_count; i++) {
 		const struct problem *p = h->problems[i];
 		bool lost_data = p->id == PROBLEM_ARBITER_EMPTIED ||
@@ -103,5 +103,5 @@ const char *health_last_resort(const struct health *h)
 		return "run 'corosync-cmapctl -s quorum.cancel_wait_for_all u8 1'";
 	if (without_arbiter && lacks_votes(h))
 		return "run 'qarbctl alone --others-are-off'";
-	return NULL;
+	return nullptr;
 }

@@ -10,7 +10,7 @@ static void raise_reported(struct health *h, const struct health_node *n, const 
 {
 	const char *line;
 
-	while ((line = inquiry_next_line(&answer, "problem ")) != NULL) {
+	while ((line = inquiry_next_line(&answer, "problem ")) != nullptr) {
 		int length = (int)strcspn(line, " ");
 		const char *code = text_make("%.*s", length, line);
 		enum problem_id id = problem_find(code);
@@ -26,7 +26,7 @@ static void raise_pauses(struct health *h, const struct health_node *n, const ch
 {
 	const char *what = inquiry_next_line(&answer, "paused ");
 
-	if (what != NULL && n->pauses == NULL)
+	if (what != nullptr && n->pauses == nullptr)
 		health_raise_pauses(h, n, what);
 }
 
@@ -37,7 +37,7 @@ static void check_answer(struct health *h, const struct inquiry *p, uint8_t i)
 	const char *gap = inquiry_next_line(&at, "unchecked ");
 
 	raise_pauses(h, n, p->answer[i]);
-	if (p->answer[i] != NULL)
+	if (p->answer[i] != nullptr)
 		raise_reported(h, n, p->answer[i]);
 	else if ((p->bridges & slot_bit(i)) != 0)
 		gap = "its fencer or its fence bridge does not answer";
@@ -45,7 +45,7 @@ static void check_answer(struct health *h, const struct inquiry *p, uint8_t i)
 		PROBLEM_RAISE(h, NODE_UNASKED, .node = n);
 	else if (n == h->this_node || (p->bridges & h->self) != 0)
 		PROBLEM_RAISE(h, BRIDGE_UNREACHED, .node = n);
-	if (gap != NULL)
+	if (gap != nullptr)
 		PROBLEM_RAISE(h, NODE_UNCHECKED, .node = n, .detail = gap);
 }
 

@@ -21,8 +21,8 @@ struct pauses {
 
 static struct pauses pauses_read(cmap_handle_t stats, double near_ms)
 {
-	uint64_t now_ms = 1000 * (uint64_t)time(NULL);
-	struct pauses p = { 0 };
+	uint64_t now_ms = 1000 * (uint64_t)time(nullptr);
+	struct pauses p = {};
 
 	for (int i = 0; i < PAUSES_KEPT; i++) {
 		const char *entry = text_make("stats.schedmiss.%d", i);
@@ -44,16 +44,15 @@ static struct pauses pauses_read(cmap_handle_t stats, double near_ms)
 
 /* Print the words for {what}, if there was a pause. This runs in a child, because libcmap waits
  * forever for a corosync that hangs.  in: argv, a name and the token in ms. */
-static int pauses_print(int argc, char **argv)
+static int pauses_print(int, char **argv)
 {
 	cmap_handle_t stats;
 	struct pauses p;
 
-	(void)argc;
 	if (peer_name_check("cmap") != RC_OK ||
 	    cmap_initialize_map(&stats, CMAP_MAP_STATS) != CS_OK)
 		return EXIT_FAILURE;
-	p = pauses_read(stats, PAUSES_NEAR_TOKEN * strtod(argv[1], NULL));
+	p = pauses_read(stats, PAUSES_NEAR_TOKEN * strtod(argv[1], nullptr));
 	(void)cmap_finalize(stats);
 	if (p.count == 1)
 		(void)printf("for %s, %s ago", text_seconds(p.longest_ms),
@@ -77,11 +76,11 @@ void detect_pauses(struct health *h)
 	const struct child_options options = { .function = pauses_print,
 					       .drop_stderr = true,
 					       .timeout_ms = PAUSES_WAIT_MS };
-	const char *argv[] = { "pauses", text_make("%u", h->s->arb.policy.token_ms), NULL };
-	char *what = NULL;
+	const char *argv[] = { "pauses", text_make("%u", h->s->arb.policy.token_ms), nullptr };
+	char *what = nullptr;
 
 	/* In an emergency the answer must not wait for corosync. */
-	if (h->verdict > HEALTH_AT_RISK || h->this_node == NULL)
+	if (h->verdict > HEALTH_AT_RISK || h->this_node == nullptr)
 		return;
 	/* Corosync refuses most users. They get this from the fence bridge, as for other nodes. */
 	if (child_run(argv, &options, &what) == EXIT_SUCCESS && what[0] != 0)

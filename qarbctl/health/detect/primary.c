@@ -77,7 +77,7 @@ static uint64_t votes_of(const struct health *h, uint64_t set)
 	return votes;
 }
 
-/* returns: what else helps than moving the role; NULL if that is workload: auto. */
+/* returns: what else helps than moving the role; nullptr if that is workload: auto. */
 static const char *other_remedy(const struct health *h, uint64_t winners)
 {
 	struct nodelist list = health_nodelist(h);
@@ -89,7 +89,7 @@ static const char *other_remedy(const struct health *h, uint64_t winners)
 		return "give all nodes the same quorum_votes";
 	if (h->s->arb.policy.workload_auto)
 		return "correct the weights that 'qarbctl weight list' shows on each node";
-	return NULL;
+	return nullptr;
 }
 
 /* A member that is unfit or has no vote is reported as such, and so is a primary in standby. */
@@ -107,7 +107,7 @@ static bool has_other_cause(const struct health *h, uint64_t primaries)
 
 void detect_primary(struct health *h, uint64_t primaries)
 {
-	struct problem_facts facts = { 0 };
+	struct problem_facts facts = {};
 
 	if (!h->s->arb.quorate || has_other_cause(h, primaries))
 		return;
@@ -117,6 +117,6 @@ void detect_primary(struct health *h, uint64_t primaries)
 	facts.node = &h->node[slot_first(strongest(h, facts.nodes, 1, by_votes))];
 	facts.what = h->node[slot_first(primaries)].name;
 	facts.value = other_remedy(h, facts.nodes);
-	problem_raise(h, facts.value != NULL ? PROBLEM_PRIMARY_LOSES : PROBLEM_PRIMARY_UNWEIGHED,
+	problem_raise(h, facts.value != nullptr ? PROBLEM_PRIMARY_LOSES : PROBLEM_PRIMARY_UNWEIGHED,
 		      &facts);
 }

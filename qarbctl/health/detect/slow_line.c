@@ -66,7 +66,7 @@ static bool stays_slow(const struct ipc_status *s)
 	       s->arb.now_ms > s->arb.disk[0].decision.at_ms + AWAKE_AFTER_DECISION_MS;
 }
 
-/* returns: the cure of a lasting hindrance, or NULL. `rest_ms=` is none: it is the default. */
+/* returns: the cure of a lasting hindrance, or nullptr. `rest_ms=` is none: it is the default. */
 static const char *cure_for_bucket(const struct ipc_status *s, const struct hindrance *found)
 {
 	if (s->arb.rest == REST_OFF)
@@ -90,7 +90,7 @@ static bool detect_bucket_cost(struct health *h, const struct hindrance *found)
 
 	for (uint32_t k = 0; k < s->arb.arbiter_count; k++)
 		buckets += kind_of(s->disk[k].device)->is_metered;
-	if (buckets == 0 || cure == NULL)
+	if (buckets == 0 || cure == nullptr)
 		return false;
 	usd = buckets * times_month(s->node_count, s->arb.policy.interval_ms).usd;
 	PROBLEM_RAISE(h, BUCKET_COST, .what = found->cause,
@@ -106,11 +106,12 @@ void detect_rest(struct health *h)
 {
 	const struct hindrance *found = status_hindrance(h->s);
 
-	if (found != NULL && detect_bucket_cost(h, found))
+	if (found != nullptr && detect_bucket_cost(h, found))
 		return;
 	/* A cause without a remedy is another problem. If none was found, it is about to pass. */
-	if (found == NULL || (found->remedy == NULL && h->problem_count == 0))
+	if (found == nullptr || (found->remedy == nullptr && h->problem_count == 0))
 		return;
 	PROBLEM_RAISE(h, NO_REST, .what = found->cause,
-		      .value = found->remedy != NULL ? found->remedy : "cure the other problems");
+		      .value = found->remedy != nullptr ? found->remedy
+							: "cure the other problems");
 }

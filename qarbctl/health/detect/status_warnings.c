@@ -66,7 +66,7 @@ static void add_particulars(const struct health *h, const struct fact *fact, enu
 static void raise_fact(struct health *h, const struct fact *fact)
 {
 	enum problem_id id = problem_of[fact->kind];
-	struct problem_facts f = { 0 };
+	struct problem_facts f = {};
 
 	for (uint32_t i = 0; i < h->s->node_count; i++)
 		if (h->node[i].node_id == fact->node_id)

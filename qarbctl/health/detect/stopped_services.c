@@ -12,7 +12,7 @@ enum { OTHERS_NAMED_MAX = 5 };
 static struct cibstopped answer;
 static struct {
 	uint64_t digest, until_ms;
-	const char *failure; /* of any simulation, or NULL */
+	const char *failure; /* of any simulation, or nullptr */
 	bool has_status;     /* the CIB has it only after this node has joined a DC */
 } asked;
 
@@ -36,7 +36,7 @@ static void renew_answer(const char *cib)
 	cibloss_open(&cluster, cib, SCHEDULER_LIMIT_MS);
 	answer = cibstopped_find(&cluster);
 	asked.has_status = cibservices_child_with(cluster.live.c.status, "node_state", "join",
-						  "member") != NULL;
+						  "member") != nullptr;
 	asked.digest = digest;
 	asked.failure = cluster.failure;
 	asked.until_ms = scheduler_keep_until_ms(&cluster);
@@ -88,7 +88,7 @@ static bool confirm(xmlXPathContext *x, struct cibstopped_resource *r)
 /* Fill `down` from the scheduler's answer. */
 static void list_down(struct health *h)
 {
-	xmlXPathContext *x = answer.count != 0 ? crm_mon_open(h) : NULL;
+	xmlXPathContext *x = answer.count != 0 ? crm_mon_open(h) : nullptr;
 
 	free(down.resource);
 	free((void *)down.names);
@@ -97,15 +97,15 @@ static void list_down(struct health *h)
 	down.in_maintenance = false;
 	down.resource = calloc(answer.count + 1, sizeof(*down.resource));
 	down.names = (const char **)calloc(answer.count + 1, sizeof(*down.names));
-	if (down.resource == NULL || down.names == NULL)
+	if (down.resource == nullptr || down.names == nullptr)
 		abort();
 	for (size_t i = 0; i < answer.count; i++) {
 		struct cibstopped_resource *r = &down.resource[down.count];
 
 		*r = answer.resource[i];
-		if (x == NULL && h->s->arb.evict.maintenance)
+		if (x == nullptr && h->s->arb.evict.maintenance)
 			down.complete = false;
-		else if (x == NULL || confirm(x, r))
+		else if (x == nullptr || confirm(x, r))
 			down.names[down.count++] = r->id;
 	}
 	xmlXPathFreeContext(x);
@@ -132,7 +132,7 @@ static const char *cause_of_stop(const struct health *h, const struct cibstopped
 {
 	const char *obstacle = scheduler_obstacle_text(&r->obstacle);
 
-	if (obstacle != NULL)
+	if (obstacle != nullptr)
 		return obstacle;
 	if (down.in_maintenance)
 		return "Pacemaker does not manage it, and would miss a start by hand";
@@ -165,10 +165,10 @@ static void raise_first_of_kind(struct health *h, size_t first)
 void detect_stopped_services(struct health *h)
 {
 	bool raised[CIBSTOPPED_KINDS] = { false };
-	const char *cib = health_sees_services(h) ? health_cib(h) : NULL;
+	const char *cib = health_sees_services(h) ? health_cib(h) : nullptr;
 
 	/* Later detectors report why the CIB cannot be read. */
-	if (cib == NULL)
+	if (cib == nullptr)
 		return;
 	renew_answer(cib);
 	if (!asked.has_status && answer.count != 0 && h->members != h->self) {
@@ -186,6 +186,6 @@ void detect_stopped_services(struct health *h)
 		if (r->kind != CIBSTOPPED_STARTING && !r->pinned)
 			verdict_count_outage(h);
 	}
-	if (asked.failure != NULL)
+	if (asked.failure != nullptr)
 		health_raise_unchecked(h, asked.failure);
 }

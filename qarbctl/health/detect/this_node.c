@@ -42,8 +42,8 @@ static const struct child_options systemd_options = { .drop_stderr = true,
 /* returns: the exit status of systemctl, which is 0 for yes and 1 for no. */
 static int ask_is_enabled(const char *unit)
 {
-	const char *const argv[] = { "systemctl", "is-enabled", unit, NULL };
-	char *output = NULL;
+	const char *const argv[] = { "systemctl", "is-enabled", unit, nullptr };
+	char *output = nullptr;
 	int status = child_run(argv, &systemd_options, &output);
 
 	free(output);
@@ -62,16 +62,17 @@ static bool nothing_starts_qarbd(void)
 {
 	static const char *const argv[] = { "systemctl", "show",
 					    "--property=LoadState,WantedBy,RequiredBy", "qarbd",
-					    NULL };
-	char *unit = NULL;
+					    nullptr };
+	char *unit = nullptr;
 	bool unwanted = false;
 
 	if (child_run(argv, &systemd_options, &unit) == 0 &&
-	    strstr(unit, "LoadState=loaded\n") != NULL && strstr(unit, "RequiredBy=\n") != NULL) {
-		if (strstr(unit, "WantedBy=corosync-qdevice.service\n") != NULL)
+	    strstr(unit, "LoadState=loaded\n") != nullptr &&
+	    strstr(unit, "RequiredBy=\n") != nullptr) {
+		if (strstr(unit, "WantedBy=corosync-qdevice.service\n") != nullptr)
 			unwanted = boots_without_standin();
 		else
-			unwanted = strstr(unit, "WantedBy=\n") != NULL;
+			unwanted = strstr(unit, "WantedBy=\n") != nullptr;
 	}
 	free(unit);
 	return unwanted;
@@ -92,7 +93,7 @@ static void check_unit(struct health *h)
 
 void detect_this_node(struct health *h)
 {
-	if (!health_has(h, PROBLEM_CONFIG_REFUSED) && health_file()->error != NULL)
+	if (!health_has(h, PROBLEM_CONFIG_REFUSED) && health_file()->error != nullptr)
 		PROBLEM_RAISE(h, FILE_INVALID, .detail = health_file()->error);
 	detect_harmful_settings(h);
 	check_bridge(h);

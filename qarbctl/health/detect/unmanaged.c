@@ -61,7 +61,7 @@ static void check_peer(struct health *h, xmlXPathContext *x)
 
 static void check_controllers(struct health *h, xmlXPathContext *x)
 {
-	const char *names[NODES_MAX] = { 0 };
+	const char *names[NODES_MAX] = {};
 
 	FOR_EACH_SLOT (i, h->members)
 		names[i] = crm_mon_text(x, crm_mon_root(x),
@@ -101,7 +101,7 @@ static void check_mixed_pair(struct health *h, xmlXPathContext *x)
 {
 	const struct health_node *winner = health_winner(h);
 
-	if (winner == NULL || runs_any(x, winner, SERVICES))
+	if (winner == nullptr || runs_any(x, winner, SERVICES))
 		return;
 	FOR_EACH_SLOT (i, h->members)
 		if (runs_any(x, &h->node[i], SERVICES))
@@ -145,9 +145,9 @@ static void check_state(struct health *h, xmlXPathContext *x)
 
 void detect_unmanaged(struct health *h)
 {
-	xmlXPathContext *x = health_may_ask_pacemaker(h) ? crm_mon_open(h) : NULL;
+	xmlXPathContext *x = health_may_ask_pacemaker(h) ? crm_mon_open(h) : nullptr;
 
-	if (x != NULL)
+	if (x != nullptr)
 		check_state(h, x);
 	xmlXPathFreeContext(x);
 }

@@ -11,10 +11,10 @@ static bool file_lacks_wait_for_all(void)
 	const struct config_items *items = health_file()->items;
 	const char *value;
 
-	if (items == NULL)
+	if (items == nullptr)
 		return false;
 	value = config_find(items, "quorum.wait_for_all");
-	return value == NULL || strcmp(value, "0") == 0;
+	return value == nullptr || strcmp(value, "0") == 0;
 }
 
 /* qarbd's hint from cmap also stays when two_node has gone, and has taken the option with it. */

@@ -37,17 +37,9 @@ static cmap_iter_handle_t cmap_config_iter;
 static bool cmap_config_has_iter; /* corosync still has to be asked to free it */
 static bool *cmap_config_changed; /* set by the callback during a dispatch */
 
-static void cmap_config_on_change(cmap_handle_t handle, cmap_track_handle_t track, int32_t event,
-				  const char *key, struct cmap_notify_value new_value,
-				  struct cmap_notify_value old_value, void *user)
+static void cmap_config_on_change(cmap_handle_t, cmap_track_handle_t, int32_t, const char *,
+				  struct cmap_notify_value, struct cmap_notify_value, void *)
 {
-	(void)handle;
-	(void)track;
-	(void)event;
-	(void)key;
-	(void)new_value;
-	(void)old_value;
-	(void)user;
 	*cmap_config_changed = true;
 }
 
@@ -96,7 +88,7 @@ enum rc cmap_config_connect(void)
 			what |= CMAP_TRACK_PREFIX;
 		if (!cmap_config_may_ask() ||
 		    COROCALL(cmap_track_add, cmap_config_handle, tracked[i], what,
-			     cmap_config_on_change, NULL, &track) != RC_OK) {
+			     cmap_config_on_change, nullptr, &track) != RC_OK) {
 			cmap_config_close();
 			return RC_GONE;
 		}
@@ -108,7 +100,7 @@ void cmap_config_close(void)
 {
 	(void)cmap_finalize(cmap_config_handle);
 	flowprobe_close(cmap_config_probe);
-	cmap_config_probe = NULL;
+	cmap_config_probe = nullptr;
 	cmap_config_has_iter = false;
 }
 
@@ -125,7 +117,7 @@ enum rc cmap_config_dispatch(bool *changed)
 
 	cmap_config_changed = changed;
 	e = cmap_dispatch(cmap_config_handle, CS_DISPATCH_ALL);
-	cmap_config_changed = NULL;
+	cmap_config_changed = nullptr;
 	(void)corocall_result("cmap_dispatch", e);
 	return e == CS_OK || e == CS_ERR_TRY_AGAIN ? RC_OK : RC_GONE;
 }
@@ -223,7 +215,7 @@ static enum rc add_rest(struct config_items *items)
 
 		if (!cmap_config_may_ask())
 			return RC_AGAIN;
-		e = cmap_iter_next(cmap_config_handle, cmap_config_iter, key, NULL, NULL);
+		e = cmap_iter_next(cmap_config_handle, cmap_config_iter, key, nullptr, nullptr);
 		if (corocall_result("cmap_iter_next", e == CS_ERR_NO_SECTIONS ? CS_OK : e) != RC_OK)
 			return RC_GONE;
 		if (e == CS_ERR_NO_SECTIONS)
@@ -285,7 +277,7 @@ uint32_t cmap_config_number(const struct config_items *items, const char *key, u
 	const char *text = config_find(items, key);
 	uint64_t n = 0;
 
-	return text != NULL && number_read(text, UINT32_MAX, &n) ? (uint32_t)n : fallback;
+	return text != nullptr && number_read(text, UINT32_MAX, &n) ? (uint32_t)n : fallback;
 }
 
 enum rc cmap_config_set(const char *key, uint32_t value)

@@ -85,7 +85,7 @@ void cmap_pair_choose(const struct cmap_pair *map, const struct config_items *it
 		      struct config *c)
 {
 	struct policy *y = &c->policy;
-	uint32_t limit_ms = max_u32(sbd_sync_limit_ms(NULL), SYNC_LEAST_MS);
+	uint32_t limit_ms = max_u32(sbd_sync_limit_ms(nullptr), SYNC_LEAST_MS);
 	enum pair_timeouts timeouts;
 
 	y->sync_timeout_ms += recheck_time_ms(y, fitness_run_ms(&c->heuristics),
@@ -104,7 +104,7 @@ static bool set_time(const struct config_items *items, enum config_key_id id, ui
 {
 	const char *key = config_keys[id].name;
 
-	if (config_find(items, key) != NULL && cmap_pair_time(items, id) == ms)
+	if (config_find(items, key) != nullptr && cmap_pair_time(items, id) == ms)
 		return true;
 	return cmap_config_set(key, ms) == RC_OK;
 }

@@ -41,7 +41,7 @@ static uint32_t sum_take_out(const struct sum *sum, struct config_items *items)
 		return 0;
 	if (cmap_config_number(items, key, 0) != (uint64_t)configured + extra) {
 		/* Otherwise a later file with just this sum would seem to have the extra. */
-		(void)!cmap_config_set(sum->extra_key, 0);
+		(void)cmap_config_set(sum->extra_key, 0);
 		return 0;
 	}
 	(void)snprintf(text, sizeof(text), "%u", configured);
@@ -79,7 +79,7 @@ struct extras cmap_times_take_out(struct config_items *items)
 
 static uint32_t cmap_times_wait_max_ms(const struct policy *y)
 {
-	uint32_t limit_ms = sbd_sync_limit_ms(NULL);
+	uint32_t limit_ms = sbd_sync_limit_ms(nullptr);
 
 	if (y->sync_timeout_ms >= min_u32(limit_ms, STRETCH_MS))
 		return 0;

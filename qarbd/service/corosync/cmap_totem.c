@@ -11,7 +11,7 @@
 enum { CMAP_TOTEM_LINKS_MAX = 8 };
 
 static struct {
-	struct qb_ipcc_connection *probe; /* NULL: there are no connections */
+	struct qb_ipcc_connection *probe; /* nullptr: there are no connections */
 	cmap_handle_t stats;
 	cmap_handle_t keys;
 	bool was_held_back;
@@ -19,12 +19,12 @@ static struct {
 
 void cmap_totem_close(void)
 {
-	if (cmap_totem.probe == NULL)
+	if (cmap_totem.probe == nullptr)
 		return;
 	(void)cmap_finalize(cmap_totem.stats);
 	(void)cmap_finalize(cmap_totem.keys);
 	flowprobe_close(cmap_totem.probe);
-	cmap_totem.probe = NULL;
+	cmap_totem.probe = nullptr;
 }
 
 /* The probe comes first, so it is held back whenever one of the others is. */
@@ -33,7 +33,7 @@ static bool cmap_totem_open(void)
 	cmap_totem.stats = cmap_totem.keys = 0;
 	cmap_totem.was_held_back = false;
 	cmap_totem.probe = flowprobe_open();
-	if (cmap_totem.probe == NULL)
+	if (cmap_totem.probe == nullptr)
 		return false;
 	if (COROCALL(cmap_initialize_map, &cmap_totem.stats, CMAP_MAP_STATS) == RC_OK &&
 	    COROCALL(cmap_initialize_map, &cmap_totem.keys, CMAP_MAP_DEFAULT) == RC_OK)
@@ -51,7 +51,7 @@ bool cmap_totem_connect(void)
 	if (held_back && cmap_totem.was_held_back)
 		cmap_totem_close();
 	cmap_totem.was_held_back = held_back;
-	if (cmap_totem.probe == NULL)
+	if (cmap_totem.probe == nullptr)
 		return cmap_totem_open();
 	return !held_back;
 }
@@ -59,7 +59,7 @@ bool cmap_totem_connect(void)
 /* Ask the probe before each request, because this thread may have waited long for a CPU. */
 static bool cmap_totem_is_open(void)
 {
-	return cmap_totem.probe != NULL && !flowprobe_is_held_back(cmap_totem.probe);
+	return cmap_totem.probe != nullptr && !flowprobe_is_held_back(cmap_totem.probe);
 }
 
 static bool cmap_totem_count(const char *key, uint64_t *count)

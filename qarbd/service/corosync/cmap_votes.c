@@ -34,5 +34,5 @@ void cmap_votes_correct(const struct shm *m, const struct config *c, uint32_t in
 	if (decree.extra_votes != in_map)
 		(void)cmap_times_set_votes(c->device_votes, decree.extra_votes);
 	else
-		(void)!cmap_config_set(RECOUNT_KEY, (uint32_t)clock_now_ms());
+		(void)cmap_config_set(RECOUNT_KEY, (uint32_t)clock_now_ms());
 }

@@ -40,7 +40,7 @@ static void consensus_end(struct consensus *c, enum gather_end end)
 /* The next ring may have formed while this thread was reading the counters. */
 static void consensus_report_loss(struct shm *m, const struct ring_id *broken)
 {
-	struct voter_report now = { 0 };
+	struct voter_report now = {};
 
 	(void)LATEST_GET(&m->voter, &now);
 	if (!ring_same(&now.ring, broken))
@@ -81,6 +81,6 @@ uint64_t consensus_step(struct consensus *c, struct shm *m, const struct config 
 void consensus_stop(struct consensus *c, struct shm *m)
 {
 	cmap_totem_close();
-	c->gather = (struct gather){ 0 };
+	c->gather = (struct gather){};
 	atomic_store(&m->gathers_since_ms, 0);
 }

@@ -103,7 +103,7 @@ static void read_pair(uint32_t node_id, const void *message, size_t size)
 
 	cpg_messages_had_peer = false;
 	walk_pair(&l, &heard.hello);
-	if (!l.failed && heard.hello.node_id == node_id && cpg_messages_pair_take != NULL)
+	if (!l.failed && heard.hello.node_id == node_id && cpg_messages_pair_take != nullptr)
 		cpg_messages_pair_take(&heard, cpg_messages_user);
 }
 
@@ -122,11 +122,11 @@ static void walk_decree(struct codec *l, struct decree_notice *n)
 /* returns: whether the message is the notice of a decree. */
 static bool read_decree(uint32_t node_id, const void *message, size_t size)
 {
-	struct decree_notice notice = { 0 };
+	struct decree_notice notice = {};
 	struct codec l = codec_reader(message, size);
 
 	walk_decree(&l, &notice);
-	if (!l.failed && cpg_messages_decree_take != NULL)
+	if (!l.failed && cpg_messages_decree_take != nullptr)
 		cpg_messages_decree_take(node_id, &notice, cpg_messages_user);
 	return !l.failed;
 }
@@ -147,7 +147,7 @@ static bool read_poison(uint32_t node_id, const void *message, size_t size)
 	uint32_t target_id = 0;
 
 	cpg_messages_walk_poison(&l, &target_id);
-	if (codec_done(&l) && cpg_messages_poison_take != NULL)
+	if (codec_done(&l) && cpg_messages_poison_take != nullptr)
 		cpg_messages_poison_take(node_id, target_id, cpg_messages_user);
 	return !l.failed;
 }
@@ -170,41 +170,31 @@ static void walk_renewal(struct codec *l, struct renewal_message *r)
 /* returns: whether the message belongs to a renewal. */
 static bool read_renewal(uint32_t node_id, const void *message, size_t size)
 {
-	struct renewal_message r = { 0 };
+	struct renewal_message r = {};
 	struct codec l = codec_reader(message, size);
 
 	walk_renewal(&l, &r);
-	if (!l.failed && cpg_messages_renewal_take != NULL)
+	if (!l.failed && cpg_messages_renewal_take != nullptr)
 		cpg_messages_renewal_take(node_id, &r, cpg_messages_user);
 	return !l.failed;
 }
 
-static void on_members(cpg_handle_t handle, const struct cpg_name *group,
-		       const struct cpg_address *member, size_t count,
-		       const struct cpg_address *left, size_t left_count,
-		       const struct cpg_address *joined, size_t joined_count)
+static void on_members(cpg_handle_t, const struct cpg_name *, const struct cpg_address *member,
+		       size_t count, const struct cpg_address *, size_t, const struct cpg_address *,
+		       size_t)
 {
-	(void)handle;
-	(void)group;
-	(void)left;
-	(void)left_count;
-	(void)joined;
-	(void)joined_count;
 	cpg_messages_has_peer = false;
 	for (size_t i = 1; i < count; i++)
 		cpg_messages_has_peer |= member[i].nodeid != member[0].nodeid;
 	cpg_messages_had_peer |= cpg_messages_has_peer;
 }
 
-static void on_message(cpg_handle_t handle, const struct cpg_name *group, uint32_t node_id,
-		       uint32_t pid, void *message, size_t size)
+static void on_message(cpg_handle_t, const struct cpg_name *, uint32_t node_id, uint32_t,
+		       void *message, size_t size)
 {
 	struct hello_record r;
 	struct codec l = codec_reader(message, size);
 
-	(void)handle;
-	(void)group;
-	(void)pid;
 	if (read_decree(node_id, message, size) || read_poison(node_id, message, size) ||
 	    read_renewal(node_id, message, size))
 		return;

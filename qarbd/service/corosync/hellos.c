@@ -52,7 +52,7 @@ static void take_pair_hello(const struct pair_heard *heard, void *user)
 	/* The decider refuses such a peer. The file keeps the next start from forgetting it. */
 	if (heard->hello.node_id != x->config->own_node_id && is_older != was_older) {
 		was_older = is_older;
-		(void)!statefile_write(STATE_DIR, "peer", is_older ? "older" : "current");
+		(void)statefile_write(STATE_DIR, "peer", is_older ? "older" : "current");
 		if (is_older)
 			log_err("no vote: upgrade the other node from 0.4.0 to 1.0.0");
 	}
@@ -130,7 +130,7 @@ void hellos_join(struct exchange *x)
 
 uint64_t hellos_send_decree(struct exchange *x, bool wants_echo)
 {
-	struct shm_decree decree = { 0 };
+	struct shm_decree decree = {};
 	uint64_t now_ms = clock_now_ms();
 
 	(void)LATEST_GET(&x->m->decree, &decree);

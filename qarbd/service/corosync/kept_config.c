@@ -37,12 +37,12 @@ static bool kept_config_head(char head[KEPT_CONFIG_HEAD_SIZE])
 
 static bool kept_config_write(const char *path, const char *head, const struct config_items *items)
 {
-	char *text = NULL;
+	char *text = nullptr;
 	size_t size;
 	FILE *f = open_memstream(&text, &size);
 	bool good;
 
-	if (f == NULL)
+	if (f == nullptr)
 		return false;
 	good = fputs(head, f) >= 0;
 	for (uint32_t i = 0; good && i < items->count; i++)
@@ -76,14 +76,14 @@ static bool kept_config_read(FILE *f, struct config_items *items, bool *same_cor
 	char head[KEPT_CONFIG_HEAD_SIZE];
 	char line[KEPT_CONFIG_LINE_SIZE];
 
-	if (!kept_config_head(head) || fgets(line, sizeof(line), f) == NULL)
+	if (!kept_config_head(head) || fgets(line, sizeof(line), f) == nullptr)
 		return false;
 	*same_corosync = strcmp(line, head) == 0;
-	while (fgets(line, sizeof(line), f) != NULL) {
+	while (fgets(line, sizeof(line), f) != nullptr) {
 		char *tab = strchr(line, '\t');
 		char *end = strchr(line, '\n');
 
-		if (tab == NULL || end == NULL)
+		if (tab == nullptr || end == nullptr)
 			return false;
 		*tab = *end = 0;
 		config_add(items, line, tab + 1);
@@ -122,7 +122,7 @@ static bool cluster_is_in(const struct config_items *a, const struct config_item
 		if (!defines_cluster(a->item[i].key))
 			continue;
 		value = config_find(b, a->item[i].key);
-		if (value == NULL || strcmp(value, a->item[i].value) != 0)
+		if (value == nullptr || strcmp(value, a->item[i].value) != 0)
 			return false;
 	}
 	return true;
@@ -152,11 +152,11 @@ bool kept_config_load(const char *path, const struct config_items *refused, stru
 	struct config_problems problems;
 	FILE *f = fopen(path, "re");
 	bool same_corosync = false;
-	bool good = items != NULL && f != NULL && kept_config_read(f, items, &same_corosync);
+	bool good = items != nullptr && f != nullptr && kept_config_read(f, items, &same_corosync);
 
 	if (good && config_parse(items, c, &problems) != RC_OK)
 		good = config_only_votes(&problems);
-	if (f != NULL)
+	if (f != nullptr)
 		(void)fclose(f);
 	good = good && still_applies(c, items, refused, same_corosync);
 	free(items);

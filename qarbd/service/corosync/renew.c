@@ -20,7 +20,7 @@ void renew_recall(struct shm *m, const char *dir)
 
 static struct disk_id renew_recorded(const struct renew *r)
 {
-	struct renewal_record record = { 0 };
+	struct renewal_record record = {};
 
 	(void)LATEST_GET(&r->m->renewal.record, &record);
 	return renewal_record_disk(&record, r->config->cluster_name);

@@ -47,7 +47,7 @@ struct cluster {
 	struct config_items items;
 };
 
-_Static_assert((int)CONFIG_LINE_SIZE <= (int)SHM_LOG_SIZE, "a problem must fit into a log line");
+static_assert((int)CONFIG_LINE_SIZE <= (int)SHM_LOG_SIZE, "a problem must fit into a log line");
 
 /* returns: whether the problems differ from those that were logged last. */
 static bool cluster_lines_changed(const struct config_problems *p, uint32_t *logged)
@@ -145,8 +145,8 @@ static void cluster_refuse(struct cluster *c, bool running)
 static void cluster_warn(struct cluster *c)
 {
 	config_warn(&c->items, &c->next, &c->problems);
-	(void)!sbd_warn(NULL, NULL, &c->next.policy, &c->problems);
-	nowayout_warn(NULL, &c->next, &c->problems);
+	(void)sbd_warn(nullptr, nullptr, &c->next.policy, &c->problems);
+	nowayout_warn(nullptr, &c->next, &c->problems);
 	(void)cluster_log_lines(&c->problems, &c->warnings_logged, LEVEL_WARNING);
 }
 
@@ -183,7 +183,7 @@ static bool cluster_map_differs(const struct cluster *c, const char *key, const 
 {
 	const char *value = config_find(&c->items, key);
 
-	return value != NULL && strcmp(value, usual) != 0;
+	return value != nullptr && strcmp(value, usual) != 0;
 }
 
 static bool cluster_reload_failed(const struct cluster *c)
@@ -245,7 +245,7 @@ static void cluster_check_force_gather(struct cluster *c)
 {
 	const char *value = config_find(&c->items, CMAP_CONFIG_FORCE_GATHER);
 	bool lacks_key = c->next.policy.end_consensus &&
-			 (value == NULL || strcmp(value, "no") != 0);
+			 (value == nullptr || strcmp(value, "no") != 0);
 
 	if (lacks_key && !c->consensus.lacks_key)
 		log_err("end_consensus has no effect, because this corosync "
@@ -303,7 +303,7 @@ static enum ipc_wait_for_all cluster_wait_for_all(const struct cluster *c)
 {
 	const char *waits = config_find(&c->items, CMAP_CONFIG_WAIT_FOR_ALL);
 
-	if (waits == NULL)
+	if (waits == nullptr)
 		return IPC_WFA_OFF;
 	return strcmp(waits, "0") == 0 ? IPC_WFA_ON : IPC_WFA_WAITING;
 }
@@ -332,7 +332,7 @@ static bool cluster_was_reloaded(const struct cluster *c)
 static void cluster_put_links(struct cluster *c)
 {
 	const struct policy *y = &c->next.policy;
-	struct shm_links links = { 0 }, before = { 0 };
+	struct shm_links links = {}, before = {};
 
 	if (y->workload && c->next.heuristics.count == 0) {
 		cmap_config_links(&c->items, c->next.own_node_id, &links);
@@ -350,7 +350,7 @@ static void cluster_put_links(struct cluster *c)
 static void cluster_complete(struct cluster *c, struct extras extras)
 {
 	/* Refuse only this key, so that a node on which sbd was set up later still has a vote. */
-	if (!sbd_allows(NULL, &c->next.policy, &c->problems)) {
+	if (!sbd_allows(nullptr, &c->next.policy, &c->problems)) {
 		log_err("end_consensus stays off: %s", c->problems.line[0]);
 		c->next.policy.end_consensus = false;
 	}
@@ -583,7 +583,7 @@ static void *cluster_run(void *user)
 	hellos_init(&c->exchange, c->m, &c->now);
 	for (;;)
 		cluster_round(c);
-	return NULL;
+	return nullptr;
 }
 
 enum rc corosync_thread_start(struct shm *m)
@@ -592,7 +592,7 @@ enum rc corosync_thread_start(struct shm *m)
 	 * lock their memory. */
 	struct cluster *c = calloc(1, sizeof(*c));
 
-	if (c == NULL)
+	if (c == nullptr)
 		return RC_AGAIN;
 	c->m = m;
 	cmap_pair_recall(&c->cmap_pair, m);

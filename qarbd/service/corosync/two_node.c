@@ -12,7 +12,7 @@ bool two_node_needs_clearing(const struct config_items *items)
 {
 	if (!config_model_is_supported(items))
 		return false;
-	if (config_find(items, CMAP_CONFIG_TWO_NODE) == NULL)
+	if (config_find(items, CMAP_CONFIG_TWO_NODE) == nullptr)
 		return sbd_is_in_use();
 	return cmap_config_number(items, CMAP_CONFIG_TWO_NODE, 0) != 0;
 }
@@ -25,7 +25,7 @@ void two_node_clear(const struct shm *m, const struct config_items *items)
 	if (LATEST_GET(&m->voter, &voter) == 0 || !voter.registered)
 		return;
 	if (cmap_config_clear_two_node() == RC_OK &&
-	    config_find(items, CMAP_CONFIG_TWO_NODE) != NULL)
+	    config_find(items, CMAP_CONFIG_TWO_NODE) != nullptr)
 		log_err("two_node excludes a quorum device, so qarbd has switched it off: remove "
 			"it "
 			"from corosync.conf on all nodes, or corosync will not start again");

@@ -35,19 +35,18 @@ static _Atomic uint64_t ipc_acl_user;
 static _Atomic uint64_t ipc_acl_group;
 static _Atomic bool lookup_running;
 
-static void *lookup_thread(void *user)
+static void *lookup_thread(void *)
 {
 	const struct group *g = getgrnam("haclient");
 	const struct passwd *p;
 
-	(void)user;
-	if (g != NULL)
+	if (g != nullptr)
 		atomic_store(&ipc_acl_group, (uint64_t)g->gr_gid + 1);
 	p = getpwnam("hacluster");
-	if (p != NULL)
+	if (p != nullptr)
 		atomic_store(&ipc_acl_user, (uint64_t)p->pw_uid + 1);
 	atomic_store(&lookup_running, false);
-	return NULL;
+	return nullptr;
 }
 
 /* Look up the two IDs in the background, at most once a minute. */
@@ -60,7 +59,7 @@ static void ipc_acl_refresh(void)
 	    atomic_exchange(&lookup_running, true))
 		return;
 	last_ms = now_ms;
-	if (!proc_start_thread(lookup_thread, NULL, IPC_ACL_STACK))
+	if (!proc_start_thread(lookup_thread, nullptr, IPC_ACL_STACK))
 		atomic_store(&lookup_running, false);
 }
 
@@ -135,9 +134,9 @@ static int32_t ipc_accept_dispatch_add(enum qb_loop_priority p, int32_t fd, int3
 {
 	int32_t result = qb_loop_poll_add(ipc_accept_loop, p, fd, events, data, fn);
 
-	if (libqb_accept == NULL)
+	if (libqb_accept == nullptr)
 		libqb_accept = fn;
-	else if (libqb_identify == NULL && fn != libqb_accept)
+	else if (libqb_identify == nullptr && fn != libqb_accept)
 		libqb_identify = fn;
 	if (result == 0 && fn == libqb_identify)
 		track_pending(fd);

@@ -15,7 +15,7 @@
 struct bridge {
 	struct shm *m;
 	qb_loop_t *loop;
-	qb_ipcs_connection_t *c; /* NULL: none is connected */
+	qb_ipcs_connection_t *c; /* nullptr: none is connected */
 	qb_loop_timer_handle timer;
 	bool timed; /* the timer runs */
 	/* the content of the previous answer */
@@ -38,7 +38,7 @@ static void ipc_bridge_disconnected(void)
 	static const struct pacemaker_report nothing;
 	static const struct hang_reports no_hangs;
 
-	bridge->c = NULL;
+	bridge->c = nullptr;
 	LATEST_PUT(&bridge->m->pacemaker, &nothing);
 	ipc_hang_record(bridge->m, &no_hangs);
 	memset(&bridge->record.facts, 0, sizeof(bridge->record.facts));
@@ -57,11 +57,10 @@ static bool ipc_bridge_voting(void)
 	       voter.quorate;
 }
 
-static void ipc_bridge_on_silence(void *user)
+static void ipc_bridge_on_silence(void *)
 {
-	(void)user;
 	bridge->timed = false;
-	if (bridge->c != NULL)
+	if (bridge->c != nullptr)
 		ipc_bridge_disconnected();
 }
 
@@ -72,14 +71,14 @@ static void ipc_bridge_restart_timer(void)
 	if (bridge->timed)
 		(void)qb_loop_timer_del(bridge->loop, bridge->timer);
 	bridge->timed = qb_loop_timer_add(bridge->loop, QB_LOOP_MED,
-					  (uint64_t)EVICTWIRE_LOST_MS * QB_TIME_NS_IN_MSEC, NULL,
+					  (uint64_t)EVICTWIRE_LOST_MS * QB_TIME_NS_IN_MSEC, nullptr,
 					  ipc_bridge_on_silence, &bridge->timer) == 0;
 }
 
 enum rc ipc_bridge_open(struct shm *m, qb_loop_t *loop)
 {
 	bridge = calloc(1, sizeof(*bridge));
-	if (bridge == NULL)
+	if (bridge == nullptr)
 		return RC_AGAIN;
 	bridge->m = m;
 	bridge->loop = loop;
@@ -113,7 +112,7 @@ static bool ipc_bridge_is_unfit(const struct arb_status *report, uint32_t node_i
 	for (uint32_t k = 0; k < report->arbiter_count; k++) {
 		const struct peer_status *p = disk_status_peer(&report->disk[k], node_id);
 
-		if (p != NULL && p->live && !p->fit)
+		if (p != nullptr && p->live && !p->fit)
 			return true;
 	}
 	return false;
@@ -184,7 +183,7 @@ void ipc_bridge_sync(qb_ipcs_connection_t *connection, const uint8_t *data, size
 		answer.rc = RC_REFUSED;
 		(void)snprintf(answer.text, sizeof(answer.text),
 			       "only root and hacluster may connect a fence bridge");
-	} else if (bridge->c != NULL && bridge->c != connection) {
+	} else if (bridge->c != nullptr && bridge->c != connection) {
 		answer.rc = RC_BUSY;
 		(void)snprintf(answer.text, sizeof(answer.text),
 			       "another fence bridge is connected");
@@ -201,7 +200,7 @@ void ipc_bridge_sync(qb_ipcs_connection_t *connection, const uint8_t *data, size
 
 void ipc_bridge_closed(const qb_ipcs_connection_t *connection)
 {
-	if (bridge->c != NULL && bridge->c == connection)
+	if (bridge->c != nullptr && bridge->c == connection)
 		ipc_bridge_disconnected();
 }
 
@@ -209,7 +208,7 @@ void ipc_bridge_wake(void)
 {
 	struct qb_ipc_response_header event = { .id = EVICTWIRE_CHANGED_ID, .size = sizeof(event) };
 
-	if (bridge == NULL || bridge->c == NULL || bridge->sync_requested)
+	if (bridge == nullptr || bridge->c == nullptr || bridge->sync_requested)
 		return;
 	if (LATEST_COUNT(&bridge->m->orders) == bridge->orders_count &&
 	    bridge->voting == ipc_bridge_voting())

@@ -82,7 +82,7 @@ static void ipc_hang_poison(struct shm *m, uint32_t node_id)
 
 void ipc_hang_record(struct shm *m, const struct hang_reports *hangs)
 {
-	struct hang_reports before = { 0 };
+	struct hang_reports before = {};
 
 	(void)LATEST_GET(&m->hangs, &before);
 	LATEST_PUT(&m->hangs, hangs);
@@ -95,24 +95,25 @@ void ipc_hang_record(struct shm *m, const struct hang_reports *hangs)
 	}
 }
 
-/* The core's line about a node that is only silent gives way. returns: NULL if the list is full. */
+/* The core's line about a node that is only silent gives way. returns: nullptr if the list is
+ * full. */
 static struct evict_item *ipc_hang_place(struct evict_status *e, const struct hang_report *h)
 {
 	for (struct evict_item *t = e->item; t < e->item + e->count && h->lasts; t++)
 		if (t->node_id == h->node_id && !t->ordered)
 			return t;
-	return e->count < EVICT_ORDERS_MAX ? &e->item[e->count++] : NULL;
+	return e->count < EVICT_ORDERS_MAX ? &e->item[e->count++] : nullptr;
 }
 
 void ipc_hang_status(const struct shm *m, struct evict_status *e)
 {
-	struct hang_reports hangs = { 0 };
+	struct hang_reports hangs = {};
 
 	(void)LATEST_GET(&m->hangs, &hangs);
 	for (const struct hang_report *h = hangs.item; h < hangs.item + hangs.count; h++) {
 		struct evict_item *t = ipc_hang_place(e, h);
 
-		if (t == NULL)
+		if (t == nullptr)
 			return;
 		*t = (struct evict_item){ .node_id = h->node_id,
 					  .why = EVICT_HUNG,

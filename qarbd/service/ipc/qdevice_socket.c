@@ -34,7 +34,7 @@ struct socket_client {
 };
 
 static struct socket_server {
-	struct shm *m; /* NULL: not open */
+	struct shm *m; /* nullptr: not open */
 	qb_loop_t *loop;
 	const char *dir;
 	struct sockaddr_un address;
@@ -60,16 +60,16 @@ static void socket_answer(struct socket_client *c, const char *text)
 	socket_drop(c);
 }
 
-/* returns: the answer, for the caller to free; NULL without memory. */
+/* returns: the answer, for the caller to free; nullptr without memory. */
 static char *socket_status(bool verbose)
 {
 	struct qdevice_facts *f = calloc(1, sizeof(*f));
 	const struct shm *m = server.m;
-	char *text = NULL;
+	char *text = nullptr;
 	size_t size;
-	FILE *out = f != NULL ? open_memstream(&text, &size) : NULL;
+	FILE *out = f != nullptr ? open_memstream(&text, &size) : nullptr;
 
-	if (out != NULL) {
+	if (out != nullptr) {
 		(void)LATEST_GET(&m->config, &f->config);
 		(void)LATEST_GET(&m->report, &f->arb);
 		(void)LATEST_GET(&m->voter, &f->voter);
@@ -79,7 +79,7 @@ static char *socket_status(bool verbose)
 		f->polled_ms = atomic_load(&m->polled_ms);
 		f->polled_yes = atomic_load(&m->polled_yes);
 		f->now_ms = clock_now_ms();
-		f->wall = time(NULL);
+		f->wall = time(nullptr);
 		(void)fputs("OK\n", out);
 		qdevice_text_print(out, f, verbose);
 		(void)fclose(out);
@@ -92,7 +92,7 @@ static void socket_answer_status(struct socket_client *c)
 {
 	char *text = socket_status(c->verbose);
 
-	socket_answer(c, text != NULL ? text : "Error\nqarbd is out of memory\n");
+	socket_answer(c, text != nullptr ? text : "Error\nqarbd is out of memory\n");
 	free(text);
 }
 
@@ -101,25 +101,24 @@ static void socket_take_line(struct socket_client *c)
 	static const char blanks[] = " \t\r\n";
 	char *rest;
 	const char *command = strtok_r(c->line, blanks, &rest);
-	const char *option = command != NULL ? strtok_r(NULL, blanks, &rest) : NULL;
+	const char *option = command != nullptr ? strtok_r(nullptr, blanks, &rest) : nullptr;
 
-	if (command == NULL || strcasecmp(command, "status") != 0) {
+	if (command == nullptr || strcasecmp(command, "status") != 0) {
 		socket_answer(c, "Error\nthe device is qarbd, which knows only the command status; "
 				 "systemctl stops it\n");
 		return;
 	}
-	c->verbose = option != NULL && strcasecmp(option, "verbose") == 0;
+	c->verbose = option != nullptr && strcasecmp(option, "verbose") == 0;
 	(void)qb_loop_poll_del(server.loop, c->fd);
 	c->report = atomic_fetch_add(&server.m->report_wanted, 1) + 1;
 	shm_wake(server.m, PROC_DECIDER);
 }
 
-static int32_t socket_on_client(int32_t fd, int32_t revents, void *user)
+static int32_t socket_on_client(int32_t fd, int32_t, void *user)
 {
 	struct socket_client *c = user;
 	ssize_t got = read(fd, c->line + c->length, sizeof(c->line) - 1 - c->length);
 
-	(void)revents;
 	if (got < 0 && (errno == EAGAIN || errno == EINTR))
 		return 0;
 	if (got <= 0) {
@@ -127,7 +126,7 @@ static int32_t socket_on_client(int32_t fd, int32_t revents, void *user)
 		return 0;
 	}
 	c->length += (size_t)got;
-	if (memchr(c->line, '\n', c->length) != NULL || c->length == sizeof(c->line) - 1)
+	if (memchr(c->line, '\n', c->length) != nullptr || c->length == sizeof(c->line) - 1)
 		socket_take_line(c);
 	return 0;
 }
@@ -139,13 +138,11 @@ static void socket_stop_listening(void)
 	server.fd = -1;
 }
 
-static int32_t socket_on_connection(int32_t listener, int32_t revents, void *user)
+static int32_t socket_on_connection(int32_t listener, int32_t, void *)
 {
-	int fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK);
+	int fd = accept4(listener, nullptr, nullptr, SOCK_CLOEXEC | SOCK_NONBLOCK);
 	struct socket_client *c = server.client;
 
-	(void)revents;
-	(void)user;
 	/* Without a free descriptor, the loop would spin. The next tick listens again. */
 	if (fd < 0 && errno != EAGAIN && errno != EINTR && errno != ECONNABORTED)
 		socket_stop_listening();
@@ -182,7 +179,8 @@ static int socket_bind(int fd)
 	if (bind(fd, address, sizeof(server.address)) != 0 || listen(fd, SOCKET_CLIENTS_MAX) != 0 ||
 	    stat(server.address.sun_path, &server.file) != 0)
 		return errno;
-	return -qb_loop_poll_add(server.loop, QB_LOOP_LOW, fd, POLLIN, NULL, socket_on_connection);
+	return -qb_loop_poll_add(server.loop, QB_LOOP_LOW, fd, POLLIN, nullptr,
+				 socket_on_connection);
 }
 
 static void socket_listen(void)
@@ -223,10 +221,8 @@ static void socket_serve_clients(void)
 	}
 }
 
-static int32_t socket_on_tick(int32_t fd, int32_t events, void *user)
+static int32_t socket_on_tick(int32_t fd, int32_t, void *)
 {
-	(void)events;
-	(void)user;
 	shm_drain(fd);
 	socket_listen();
 	socket_serve_clients();
@@ -241,8 +237,8 @@ static bool socket_start_ticks(void)
 
 	if (fd < 0)
 		return false;
-	if (timerfd_settime(fd, 0, &(struct itimerspec){ tick, tick }, NULL) == 0 &&
-	    qb_loop_poll_add(server.loop, QB_LOOP_LOW, fd, POLLIN, NULL, socket_on_tick) == 0)
+	if (timerfd_settime(fd, 0, &(struct itimerspec){ tick, tick }, nullptr) == 0 &&
+	    qb_loop_poll_add(server.loop, QB_LOOP_LOW, fd, POLLIN, nullptr, socket_on_tick) == 0)
 		return true;
 	(void)close(fd);
 	return false;
@@ -270,6 +266,6 @@ void qdevice_socket_wake(void)
 /* Proxmox VE takes a socket that nobody serves for an error, and a missing one for no device. */
 void qdevice_socket_close(void)
 {
-	if (server.m != NULL && socket_is_in_place())
+	if (server.m != nullptr && socket_is_in_place())
 		(void)unlink(server.address.sun_path);
 }

@@ -14,7 +14,7 @@ static void text_print_time(FILE *out, const struct qdevice_facts *f, uint64_t a
 	char text[sizeof("2026-01-31T23:59:59")] = "";
 	struct tm tm;
 
-	if (localtime_r(&at, &tm) != NULL)
+	if (localtime_r(&at, &tm) != nullptr)
 		(void)strftime(text, sizeof(text), "%Y-%m-%dT%H:%M:%S", &tm);
 	(void)fputs(text, out);
 }

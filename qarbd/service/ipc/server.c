@@ -24,7 +24,7 @@ static qb_loop_t *ipc_server_loop;
 static qb_ipcs_service_t *ipc_server_service;
 /* The requests that wait for the decider. Only orders may use the last places. */
 static struct ipc_server_waiting {
-	qb_ipcs_connection_t *c; /* NULL: free */
+	qb_ipcs_connection_t *c; /* nullptr: free */
 	enum ipc_type type;
 	bool order;
 	uint64_t number; /* of the order, or of the report that answers the request */
@@ -66,7 +66,7 @@ static qb_ipcs_connection_t *ipc_server_release(struct ipc_server_waiting *w)
 	qb_ipcs_connection_t *c = w->c;
 
 	(void)qb_loop_timer_del(ipc_server_loop, w->timer);
-	w->c = NULL;
+	w->c = nullptr;
 	return c;
 }
 
@@ -160,7 +160,7 @@ void ipc_server_report_ready(void)
 	for (uint32_t i = 0; i < IPC_SERVER_WAITING_MAX; i++) {
 		struct ipc_server_waiting *w = &ipc_server_waiting[i];
 
-		if (w->c != NULL && !w->order &&
+		if (w->c != nullptr && !w->order &&
 		    w->number <= atomic_load(&ipc_server_shm->report_done))
 			ipc_server_send_status(ipc_server_release(w), w->type, false);
 	}
@@ -174,7 +174,7 @@ void ipc_server_verdicts(void)
 		for (uint32_t i = 0; i < IPC_SERVER_PLACES; i++) {
 			struct ipc_server_waiting *w = &ipc_server_waiting[i];
 
-			if (w->c != NULL && w->order && w->number == v.number)
+			if (w->c != nullptr && w->order && w->number == v.number)
 				ipc_server_send_text(ipc_server_release(w), w->type,
 						     v.gate == EVICT_GATE_OPEN ? RC_OK : RC_UNSAFE,
 						     evict_gate_text(v.gate));
@@ -206,7 +206,7 @@ static void ipc_server_ask_decider(qb_ipcs_connection_t *c, const struct ipc_req
 	uint64_t wait_ms = order ? IPC_SERVER_VERDICT_MS : IPC_SERVER_WAIT_MS;
 	uint64_t number = 0;
 
-	while (w < end && w->c != NULL)
+	while (w < end && w->c != nullptr)
 		w++;
 	if (w < end)
 		number = order ? ipc_server_put_order(q)
@@ -315,7 +315,7 @@ static bool ipc_server_listen(void)
 	 * the abstract namespace. Any user who reads /proc/net/unix could send to such a socket
 	 * with the permissions of its client. */
 	ipc_server_service = qb_ipcs_create("qarb", 0, QB_IPC_SHM, &handlers);
-	if (ipc_server_service == NULL)
+	if (ipc_server_service == nullptr)
 		return false;
 	qb_ipcs_enforce_buffer_size(ipc_server_service,
 				    IPCWIRE_RESPONSE_SIZE +
@@ -323,16 +323,15 @@ static bool ipc_server_listen(void)
 	ipc_accept_open(ipc_server_loop, ipc_server_service);
 	if (qb_ipcs_run(ipc_server_service) == 0)
 		return true;
-	ipc_server_service = NULL; /* freed by qb_ipcs_run() */
+	ipc_server_service = nullptr; /* freed by qb_ipcs_run() */
 	return false;
 }
 
 /* Keep retrying, because another process may have bound the socket name first. */
-static void ipc_server_try_listen(void *user)
+static void ipc_server_try_listen(void *)
 {
 	static bool logged;
 
-	(void)user;
 	if (ipc_server_listen()) {
 		if (logged)
 			log_notice("status is served again");
@@ -343,8 +342,8 @@ static void ipc_server_try_listen(void *user)
 			"work: cannot bind the socket name 'qarb'; retrying silently");
 	logged = true;
 	(void)qb_loop_timer_add(ipc_server_loop, QB_LOOP_LOW,
-				(uint64_t)IPC_SERVER_RETRY_MS * QB_TIME_NS_IN_MSEC, NULL,
-				ipc_server_try_listen, NULL);
+				(uint64_t)IPC_SERVER_RETRY_MS * QB_TIME_NS_IN_MSEC, nullptr,
+				ipc_server_try_listen, nullptr);
 }
 
 enum rc ipc_server_open(struct shm *m, qb_loop_t *loop)
@@ -355,13 +354,13 @@ enum rc ipc_server_open(struct shm *m, qb_loop_t *loop)
 		return RC_AGAIN;
 	/* Do not reuse the previous process's order numbers: its verdicts may still arrive. */
 	ipc_server_number = clock_now_us();
-	ipc_server_try_listen(NULL);
+	ipc_server_try_listen(nullptr);
 	return RC_OK;
 }
 
 void ipc_server_close(void)
 {
-	if (ipc_server_service != NULL)
+	if (ipc_server_service != nullptr)
 		qb_ipcs_destroy(ipc_server_service);
-	ipc_server_service = NULL;
+	ipc_server_service = nullptr;
 }

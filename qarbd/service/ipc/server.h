@@ -15,7 +15,7 @@
 
 /* If the server cannot listen, it retries until it succeeds.
  * returns: RC_OK | RC_AGAIN: no memory. */
-RC_MUST_CHECK enum rc ipc_server_open(struct shm *m, qb_loop_t *loop);
+enum rc ipc_server_open(struct shm *m, qb_loop_t *loop);
 /* Answer the clients that wait for the decider's report, if the report has come. */
 void ipc_server_report_ready(void);
 /* Pass on the decider's verdicts on manual orders. */
@@ -48,7 +48,7 @@ void ipc_weight_answer(struct shm *m, const struct ipc_request *q, uint64_t now_
 
 /* ---- bridge.c ---- */
 
-RC_MUST_CHECK enum rc ipc_bridge_open(struct shm *m, qb_loop_t *loop);
+enum rc ipc_bridge_open(struct shm *m, qb_loop_t *loop);
 /* Handle one sync from a bridge. data does not include libqb's header. */
 void ipc_bridge_sync(qb_ipcs_connection_t *connection, const uint8_t *data, size_t size,
 		     bool may_order);

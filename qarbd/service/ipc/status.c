@@ -14,7 +14,7 @@ static const struct check_config *find_check(const struct heuristics *h, const c
 	for (uint32_t i = 0; i < h->count; i++)
 		if (strcmp(h->check[i].name, name) == 0)
 			return &h->check[i];
-	return NULL;
+	return nullptr;
 }
 
 static void fill_fitness(const struct shm *m, struct ipc_status *s)
@@ -142,7 +142,7 @@ void ipc_status_checks(const struct shm *m, uint64_t now_ms, struct ipc_response
 		struct ipc_check *to = &r->checks.check[r->checks.count];
 
 		/* The check was removed a moment ago. */
-		if (c == NULL)
+		if (c == nullptr)
 			continue;
 		to->config = *c;
 		to->state = states.check[i];

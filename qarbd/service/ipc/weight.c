@@ -15,7 +15,7 @@
 
 static void ipc_weight_publish(struct shm *m, const struct weight_table *t)
 {
-	struct weight_table before = { 0 };
+	struct weight_table before = {};
 
 	(void)LATEST_GET(&m->leases, &before);
 	LATEST_PUT(&m->leases, t);
@@ -85,7 +85,7 @@ static void ipc_weight_list(const struct shm *m, const struct weight_table *t, u
 void ipc_weight_answer(struct shm *m, const struct ipc_request *q, uint64_t now_ms,
 		       struct ipc_response *r)
 {
-	struct weight_table t = { 0 };
+	struct weight_table t = {};
 
 	(void)LATEST_GET(&m->leases, &t);
 	memset(r, 0, sizeof(*r));

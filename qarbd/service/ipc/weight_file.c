@@ -25,7 +25,7 @@ static bool weight_file_parse(char *line, struct weight_table *t)
 	char *blank = strchr(line, ' ');
 	uint64_t weight;
 
-	if (blank == NULL || !number_read(blank + 1, UINT32_MAX, &weight))
+	if (blank == nullptr || !number_read(blank + 1, UINT32_MAX, &weight))
 		return false;
 	*blank = 0;
 	return weight_table_set(t, line, (uint32_t)weight, 0, 0) == RC_OK;
@@ -34,13 +34,13 @@ static bool weight_file_parse(char *line, struct weight_table *t)
 void weight_file_load(struct shm *m, const char *path)
 {
 	char text[WEIGHT_FILE_SIZE] = "";
-	struct weight_table t = { 0 };
+	struct weight_table t = {};
 	bool good = true;
 
 	weight_file_path = path;
 	if (smallfile_read(AT_FDCWD, path, O_NOFOLLOW, text, sizeof(text) - 1) <= 0)
 		return;
-	for (char *rest = text; rest != NULL && rest[0] != 0;) {
+	for (char *rest = text; rest != nullptr && rest[0] != 0;) {
 		if (!weight_file_parse(strsep(&rest, "\n"), &t))
 			good = false;
 	}
@@ -67,7 +67,7 @@ void weight_file_follow(const struct weight_table *before, const struct weight_t
 
 	weight_file_format(before, old_text);
 	weight_file_format(now, text);
-	if (weight_file_path == NULL || strcmp(old_text, text) == 0)
+	if (weight_file_path == nullptr || strcmp(old_text, text) == 0)
 		return;
 	if (smallfile_replace(AT_FDCWD, weight_file_path, text, 0600))
 		return;

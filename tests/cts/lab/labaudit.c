@@ -71,7 +71,7 @@ static void audit_steady(unsigned int id)
 	const struct node *n = &nodes[id];
 	uint64_t to = n->steady_to ? n->steady_to : records.end_ns, last = n->steady_from,
 		 blind = 0;
-	struct flap info = { 0 }, quorum = { 0 };
+	struct flap info = {}, quorum = {};
 	uint64_t count = 0, quorate_ns = 0;
 
 	for (size_t i = 0; i < n->sample_count; i++) {
@@ -141,7 +141,7 @@ static void audit_cast(unsigned int id, const char *audit, bool wanted, uint64_t
 static void audit_voting(unsigned int id)
 {
 	const struct node *n = &nodes[id];
-	const struct sample *last = NULL;
+	const struct sample *last = nullptr;
 
 	for (size_t i = 0; i < n->sample_count; i++)
 		if (n->samples[i].kind == K_INFO && n->samples[i].t1 <= records.end_ns)
@@ -179,10 +179,10 @@ static bool ops_as_expected(void)
 		if (optional)
 			want[--len] = 0;
 		if (saw && strcmp(saw, want) == 0)
-			saw = strtok_r(NULL, " ", &saw_rest);
+			saw = strtok_r(nullptr, " ", &saw_rest);
 		else if (!optional)
 			return false;
-		want = strtok_r(NULL, " ", &want_rest);
+		want = strtok_r(nullptr, " ", &want_rest);
 	}
 	return !saw;
 }
@@ -298,7 +298,7 @@ static void print_starts(void)
 int main(int argc, char **argv)
 {
 	unsigned long round = 0;
-	char *rest = NULL;
+	char *rest = nullptr;
 
 	if (argc == 4 && strcmp(argv[1], "--round") == 0)
 		round = strtoul(argv[2], &rest, 10);

@@ -11,7 +11,8 @@
 
 extern struct records records;
 
-__attribute__((format(printf, 2, 3))) void fail(const char *audit, const char *format, ...);
+[[gnu::format(printf, 2, 3)]]
+void fail(const char *audit, const char *format, ...);
 /* An instant, as seconds since the scenario began. */
 double seconds(uint64_t ns);
 void overlap_audit(void);

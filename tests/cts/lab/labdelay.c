@@ -10,7 +10,6 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -50,7 +49,7 @@ static uint64_t delay_ms(const char *path)
 	if (read(fd, text, sizeof(text) - 1) < 0)
 		text[0] = '\0';
 	close(fd);
-	return strtoull(text, NULL, 10);
+	return strtoull(text, nullptr, 10);
 }
 
 static int unix_socket(const char *path, bool server)
@@ -149,7 +148,7 @@ int main(int argc, char **argv)
 		return 1;
 	}
 	for (;;) {
-		int client = accept(listener, NULL, NULL);
+		int client = accept(listener, nullptr, nullptr);
 		int server;
 
 		if (client < 0)

@@ -24,7 +24,6 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -68,7 +67,8 @@ static void out_flush(void)
 	flushed_ns = now_ns();
 }
 
-__attribute__((format(printf, 1, 2))) static void out_line(const char *format, ...)
+[[gnu::format(printf, 1, 2)]]
+static void out_line(const char *format, ...)
 {
 	va_list args;
 	int len;
@@ -94,25 +94,21 @@ static const char *list_text(char *text, size_t size, const uint32_t *list, uint
 	return text;
 }
 
-static void take_nodelist(votequorum_handle_t handle, uint64_t context, votequorum_ring_id_t ring,
-			  uint32_t count, uint32_t list[])
+static void take_nodelist(votequorum_handle_t, uint64_t, votequorum_ring_id_t ring, uint32_t count,
+			  uint32_t list[])
 {
-	(void)handle;
-	(void)context;
 	snprintf(ring_text, sizeof(ring_text), "%" PRIu32 ".%" PRIu64, ring.nodeid - id_base,
 		 ring.seq);
 	list_text(member_text, sizeof(member_text), list, count);
 	out_line("N %" PRIu64 " ring=%s members=%s\n", now_ns(), ring_text, member_text);
 }
 
-static void take_votes(votequorum_handle_t handle, uint64_t context, uint32_t quorate,
-		       uint32_t count, votequorum_node_t list[])
+static void take_votes(votequorum_handle_t, uint64_t, uint32_t quorate, uint32_t count,
+		       votequorum_node_t list[])
 {
 	char text[1024];
 	size_t len = 0;
 
-	(void)handle;
-	(void)context;
 	text[0] = '-';
 	text[1] = '\0';
 	for (uint32_t i = 0; i < count && len + 32 < sizeof(text); i++)
@@ -122,20 +118,18 @@ static void take_votes(votequorum_handle_t handle, uint64_t context, uint32_t qu
 		 ring_text, text);
 }
 
-static void take_quorum(quorum_handle_t handle, uint32_t quorate, struct quorum_ring_id ring,
+static void take_quorum(quorum_handle_t, uint32_t quorate, struct quorum_ring_id ring,
 			uint32_t count, const uint32_t *list)
 {
 	char text[1024];
 
-	(void)handle;
 	out_line("Q %" PRIu64 " quorate=%" PRIu32 " ring=%" PRIu32 ".%" PRIu64 " members=%s\n",
 		 now_ns(), quorate, ring.nodeid - id_base, ring.seq,
 		 list_text(text, sizeof(text), list, count));
 }
 
-static void ask_to_stop(int signo)
+static void ask_to_stop(int)
 {
-	(void)signo;
 	stop = 1;
 }
 
@@ -162,7 +156,7 @@ static bool links_open(struct links *l)
 	if (votequorum_initialize(&l->votes, &votes_cb) != CS_OK)
 		return false;
 	if (quorum_model_initialize(&l->quorum, QUORUM_MODEL_V1, (quorum_model_data_t *)&quorum_cb,
-				    &type, NULL) != CS_OK) {
+				    &type, nullptr) != CS_OK) {
 		votequorum_finalize(l->votes);
 		return false;
 	}
@@ -237,7 +231,7 @@ static void follow(struct links *l, uint64_t period_ns)
 int main(int argc, char **argv)
 {
 	struct timespec retry = { .tv_nsec = RETRY_MS * 1000000L };
-	long period_ms = argc > 2 ? strtol(argv[2], NULL, 10) : 10;
+	long period_ms = argc > 2 ? strtol(argv[2], nullptr, 10) : 10;
 	struct links links;
 
 	if (argc < 2 || argc > 4 || period_ms < 1 || period_ms > 1000) {
@@ -245,7 +239,7 @@ int main(int argc, char **argv)
 		return 2;
 	}
 	if (argc > 3)
-		id_base = (uint32_t)strtoul(argv[3], NULL, 10);
+		id_base = (uint32_t)strtoul(argv[3], nullptr, 10);
 	out_fd = open(argv[1], O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
 	if (out_fd < 0) {
 		fprintf(stderr, "labsampler: %s: %s\n", argv[1], strerror(errno));
@@ -262,7 +256,7 @@ int main(int argc, char **argv)
 			out_flush();
 			links_close(&links);
 		}
-		nanosleep(&retry, NULL);
+		nanosleep(&retry, nullptr);
 	}
 	out_flush();
 	return 0;

@@ -16,7 +16,6 @@
 #include <pthread.h>
 #include <sched.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -68,7 +67,7 @@ static void *watch(void *arg)
 	for (unsigned int i = 0;; i++) {
 		uint64_t now;
 
-		nanosleep(&nap, NULL);
+		nanosleep(&nap, nullptr);
 		now = now_ns();
 		if (now - last >= SLEEP_NS + STALL_NS_MIN) {
 			long more = steal_ms(cpu);
@@ -82,7 +81,7 @@ static void *watch(void *arg)
 			steal = steal_ms(cpu);
 		last = now;
 	}
-	return NULL;
+	return nullptr;
 }
 
 /* Without the priority a busy machine would look like one that stands still. */

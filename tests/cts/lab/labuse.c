@@ -53,7 +53,7 @@ static int ask(int fd, const char *address, FILE *out)
 	struct pollfd p = { .fd = fd, .events = POLLIN };
 	int yes = 1;
 
-	if (out == NULL || inet_pton(AF_INET, address, &to.sin_addr) != 1 ||
+	if (out == nullptr || inet_pton(AF_INET, address, &to.sin_addr) != 1 ||
 	    setsockopt(fd, SOL_SOCKET, SO_BROADCAST, &yes, sizeof(yes)) != 0)
 		return 1;
 	for (int64_t next = now_ns();; next += EVERY_MS * 1000000) {

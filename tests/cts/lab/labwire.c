@@ -18,7 +18,6 @@
 #include <linux/if_tun.h>
 #include <poll.h>
 #include <sched.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -124,7 +123,7 @@ static bool is_lost(const struct frame *f)
 static void keep(const struct frame *f)
 {
 	unsigned int at = waiting_count;
-	struct frame *copy = waiting_count < FRAMES_MAX ? malloc(sizeof(*copy)) : NULL;
+	struct frame *copy = waiting_count < FRAMES_MAX ? malloc(sizeof(*copy)) : nullptr;
 
 	if (!copy)
 		return;
@@ -189,7 +188,7 @@ int main(int argc, char **argv)
 		fprintf(stderr, "usage: labwire PID INTERFACE PID INTERFACE DELAYS SEED\n");
 		return 2;
 	}
-	dice[1] = (unsigned short)strtoul(argv[6], NULL, 10);
+	dice[1] = (unsigned short)strtoul(argv[6], nullptr, 10);
 	for (unsigned int i = 0; i < 2; i++) {
 		ends[i] = open_end(argv[1 + 2 * i], argv[2 + 2 * i]);
 		if (ends[i] < 0) {

@@ -62,7 +62,7 @@ static void add_span(struct node *n, const struct sample *s, uint64_t from, uint
 
 static void build_spans(struct node *n)
 {
-	const struct sample *last = NULL;
+	const struct sample *last = nullptr;
 	uint64_t active_ring = 0, active_ns = 0;
 
 	n->spans = calloc(n->sample_count + 1, sizeof(*n->spans));
@@ -78,7 +78,7 @@ static void build_spans(struct node *n)
 		}
 		if (s->kind == K_LOST || s->kind == K_UP ||
 		    (s->kind == K_QUORUM && (s->flags & FLAG_QUORATE) == 0))
-			last = NULL;
+			last = nullptr;
 		if (s->kind != K_INFO)
 			continue;
 		if (last && last->ring == s->ring && (last->flags & s->flags & both) == both &&
@@ -162,7 +162,7 @@ static void compare_spans(unsigned int a, const struct span *x, unsigned int b,
 static struct overlap compare_nodes(unsigned int a, unsigned int b)
 {
 	const struct node *x = &nodes[a], *y = &nodes[b];
-	struct overlap o = { 0 };
+	struct overlap o = {};
 	size_t i = 0, k = 0;
 
 	while (i < x->span_count && k < y->span_count) {
@@ -177,7 +177,7 @@ static struct overlap compare_nodes(unsigned int a, unsigned int b)
 
 static void audit_overlap(void)
 {
-	struct overlap sum = { 0 };
+	struct overlap sum = {};
 
 	for (unsigned int a = 1; a <= NODE_COUNT_MAX; a++)
 		for (unsigned int b = a + 1; b <= NODE_COUNT_MAX; b++) {
@@ -197,7 +197,7 @@ static void audit_overlap(void)
 	       sum.waiting_ns / 1000000);
 }
 
-/* The first span of the node that ends after this instant, or NULL. */
+/* The first span of the node that ends after this instant, or nullptr. */
 static const struct span *span_after(const struct node *n, uint64_t t)
 {
 	size_t low = 0, high = n->span_count;
@@ -210,7 +210,7 @@ static const struct span *span_after(const struct node *n, uint64_t t)
 		else
 			high = middle;
 	}
-	return low < n->span_count ? &n->spans[low] : NULL;
+	return low < n->span_count ? &n->spans[low] : nullptr;
 }
 
 /* A node that counted the vote at this instant in an active ring without these members, or 0. */

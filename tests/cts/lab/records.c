@@ -14,7 +14,7 @@
 
 static struct records *out;
 
-_Noreturn void records_die(const char *what, const char *detail)
+[[noreturn]] void records_die(const char *what, const char *detail)
 {
 	fprintf(stderr, "labaudit: %s: %s\n", what, detail);
 	exit(2);
@@ -27,7 +27,7 @@ static unsigned int split(char *line, char **words)
 
 	while (word && count < WORD_COUNT_MAX) {
 		words[count++] = word;
-		word = strtok_r(NULL, " \n", &rest);
+		word = strtok_r(nullptr, " \n", &rest);
 	}
 	return count;
 }
@@ -39,7 +39,7 @@ static const char *value_of(char **words, unsigned int count, const char *key)
 	for (unsigned int i = 0; i < count; i++)
 		if (strncmp(words[i], key, len) == 0 && words[i][len] == '=')
 			return words[i] + len + 1;
-	return NULL;
+	return nullptr;
 }
 
 static uint64_t parse_ring(const char *text)
@@ -47,7 +47,7 @@ static uint64_t parse_ring(const char *text)
 	char *rest;
 	uint64_t rep = text ? strtoull(text, &rest, 10) : 0;
 
-	return text && *rest == '.' ? rep << 48 | strtoull(rest + 1, NULL, 10) : 0;
+	return text && *rest == '.' ? rep << 48 | strtoull(rest + 1, nullptr, 10) : 0;
 }
 
 static uint64_t parse_members(const char *text)
@@ -60,7 +60,7 @@ static uint64_t parse_members(const char *text)
 
 		if (id < 64)
 			members |= (uint64_t)1 << id;
-		text = *rest == ',' ? rest + 1 : NULL;
+		text = *rest == ',' ? rest + 1 : nullptr;
 	}
 	return members;
 }
@@ -74,7 +74,7 @@ static bool parse_sample(char *line, struct sample *s)
 	memset(s, 0, sizeof(*s));
 	if (count < 2 || strlen(words[0]) != 1)
 		return false;
-	s->t0 = s->t1 = strtoull(words[1], NULL, 10);
+	s->t0 = s->t1 = strtoull(words[1], nullptr, 10);
 	s->ring = parse_ring(value_of(words, count, "ring"));
 	s->members = parse_members(value_of(words, count, "members"));
 	switch (words[0][0]) {
@@ -83,8 +83,8 @@ static bool parse_sample(char *line, struct sample *s)
 		if (count < 4 || !flags)
 			return false;
 		s->kind = K_INFO;
-		s->t1 = strtoull(words[2], NULL, 10);
-		s->flags = (unsigned int)strtoul(flags, NULL, 10);
+		s->t1 = strtoull(words[2], nullptr, 10);
+		s->flags = (unsigned int)strtoul(flags, nullptr, 10);
 		return s->t1 >= s->t0;
 	case 'N':
 		s->kind = K_RING;
@@ -143,7 +143,7 @@ static void read_samples(const char *dir, unsigned int id)
 
 static unsigned int node_id(const char *name)
 {
-	unsigned long id = strncmp(name, "node", 4) == 0 ? strtoul(name + 4, NULL, 10) : 0;
+	unsigned long id = strncmp(name, "node", 4) == 0 ? strtoul(name + 4, nullptr, 10) : 0;
 
 	return id >= 1 && id <= NODE_COUNT_MAX ? (unsigned int)id : 0;
 }
@@ -296,7 +296,7 @@ static void take_lab(uint64_t t, char **words, unsigned int count)
 		/* If only one round is audited, its runner already knows that it gave up. */
 		out->gave_up = out->gave_up || !out->round;
 		out->gave_up_ns = t;
-	} else if ((round ? (unsigned int)strtoul(words[3], NULL, 10) : 0) == out->round) {
+	} else if ((round ? (unsigned int)strtoul(words[3], nullptr, 10) : 0) == out->round) {
 		if (strcmp(edge, "begin") == 0)
 			out->begin_ns = t;
 		else if (strcmp(edge, "end") == 0)
@@ -318,7 +318,7 @@ static void take_event(char *line)
 
 	if (count < 3)
 		return;
-	t = strtoull(words[0], NULL, 10);
+	t = strtoull(words[0], nullptr, 10);
 	if (strcmp(words[1], "lab") == 0) {
 		take_lab(t, words, count);
 		return;
@@ -343,7 +343,7 @@ static void take_event(char *line)
 	else if (strcmp(words[2], "corosync-signal") == 0)
 		take_signal(&out->nodes[id], words[3]);
 	else if (strcmp(words[2], "corosync-exit") == 0)
-		take_exit(t, &out->nodes[id], (int)strtol(words[3], NULL, 10));
+		take_exit(t, &out->nodes[id], (int)strtol(words[3], nullptr, 10));
 }
 
 static void read_events(const char *dir)
@@ -378,7 +378,7 @@ static void read_requests(const char *dir)
 
 		if (split(line, words) != 4)
 			records_die(path, "a line has not four words");
-		q->t = strtoull(words[0], NULL, 10);
+		q->t = strtoull(words[0], nullptr, 10);
 		q->by = node_id(words[1]);
 		q->kind = strcmp(words[2], "orders") == 0 ? REQUEST_ORDER
 			  : strcmp(words[2], "asks") == 0 ? REQUEST_ASK

@@ -6,7 +6,6 @@
 #ifndef QARB_TESTS_CTS_LAB_RECORDS_H
 #define QARB_TESTS_CTS_LAB_RECORDS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -100,6 +99,6 @@ struct records {
 /* Read DIR/events, DIR/samples/nodeN and, of a round, DIR/requests. in: round 0: the scenario. Ends
  * the program with exit code 2 and one line when the records cannot be used. */
 void records_read(struct records *r, const char *dir, unsigned int round);
-_Noreturn void records_die(const char *what, const char *detail);
+[[noreturn]] void records_die(const char *what, const char *detail);
 
 #endif

@@ -43,7 +43,7 @@ static long shift_s(void)
 	close(fd);
 	if (size > 0) {
 		text[size] = '\0';
-		shift = strtol(text, NULL, 10);
+		shift = strtol(text, nullptr, 10);
 	}
 	return shift;
 }
@@ -57,11 +57,10 @@ int clock_gettime(clockid_t clock, struct timespec *ts)
 	return rc;
 }
 
-int gettimeofday(struct timeval *restrict tv, void *restrict zone)
+int gettimeofday(struct timeval *restrict tv, void *restrict)
 {
 	struct timespec ts;
 
-	(void)zone;
 	if (clock_gettime(CLOCK_REALTIME, &ts) != 0)
 		return -1;
 	tv->tv_sec = ts.tv_sec;

@@ -5,7 +5,6 @@
  * timer for the first time; that writes a line too, so that silence proves something.
  */
 #include <fcntl.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -34,7 +33,8 @@ static void say(const char *what, size_t size)
 		file = -1;
 }
 
-__attribute__((constructor)) static void start(void)
+[[gnu::constructor]]
+static void start(void)
 {
 	const char *path = getenv("QARB_HEAP_FILE");
 

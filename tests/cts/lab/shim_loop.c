@@ -9,7 +9,6 @@
  * QARB_SHORT_FILE names says `read` or `write`, the disk process gets half of what it asks for.
  */
 #include <fcntl.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -45,7 +44,8 @@ static bool named(const char *wanted)
 	return prctl(PR_GET_NAME, (unsigned long)name, 0, 0, 0) == 0 && strcmp(name, wanted) == 0;
 }
 
-__attribute__((constructor)) static void start(void)
+[[gnu::constructor]]
+static void start(void)
 {
 	const char *path = getenv("QARB_LOOP_FILE");
 	const char *halve = getenv("QARB_SHORT_FILE");
@@ -89,7 +89,7 @@ static void write_record(uint64_t now)
 int epoll_wait(int fd, struct epoll_event *events, int count, int timeout_ms)
 {
 	uint64_t before_us = deciding ? now_us(CLOCK_BOOTTIME) : 0;
-	int n = (int)syscall(SYS_epoll_pwait, fd, events, count, timeout_ms, NULL, 8);
+	int n = (int)syscall(SYS_epoll_pwait, fd, events, count, timeout_ms, nullptr, 8);
 
 	if (!deciding)
 		return n;

@@ -52,8 +52,8 @@ static void run_timer(void)
 	while (atomic_load(&timer->armed)) {
 		if (now_ms() > atomic_load(&timer->fed_ms) + atomic_load(&timer->timeout_s) * 1000)
 			(void)syscall(SYS_reboot, LINUX_REBOOT_MAGIC1, LINUX_REBOOT_MAGIC2,
-				      LINUX_REBOOT_CMD_RESTART, NULL);
-		(void)nanosleep(&pause, NULL);
+				      LINUX_REBOOT_CMD_RESTART, nullptr);
+		(void)nanosleep(&pause, nullptr);
 	}
 	_exit(0);
 }
@@ -66,8 +66,8 @@ static int open_timer(int flags)
 		errno = EBUSY;
 		return -1;
 	}
-	timer = mmap(NULL, sizeof(*timer), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1,
-		     0);
+	timer = mmap(nullptr, sizeof(*timer), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS,
+		     -1, 0);
 	if (timer == MAP_FAILED)
 		return -1;
 	atomic_store(&timer->fed_ms, now_ms());
@@ -81,7 +81,7 @@ static int open_timer(int flags)
 			run_timer();
 		_exit(0);
 	}
-	(void)waitpid(pid, NULL, 0);
+	(void)waitpid(pid, nullptr, 0);
 	timer_fd = (int)syscall(SYS_openat, AT_FDCWD, "/dev/null", flags, 0);
 	return timer_fd;
 }

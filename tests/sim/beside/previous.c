@@ -9,7 +9,8 @@
 enum { NUMBERS_MAX = 256, UNKNOWN = NUMBERS_MAX };
 
 /* The release_today of that release. Only sim-beside and pairsim-beside have it. */
-extern const struct release release_previous __attribute__((weak));
+[[gnu::weak]]
+extern const struct release release_previous;
 
 static uint32_t previous_event[NUMBERS_MAX];
 static uint32_t todays_action[NUMBERS_MAX];
@@ -17,7 +18,7 @@ static uint32_t todays_log_event[NUMBERS_MAX];
 
 static uint32_t find_number(const struct release *r, enum numbering numbering, const char *word)
 {
-	for (uint32_t i = 0; r->word(numbering, i) != NULL; i++) {
+	for (uint32_t i = 0; r->word(numbering, i) != nullptr; i++) {
 		if (strcmp(r->word(numbering, i), word) == 0)
 			return i;
 	}
@@ -27,7 +28,7 @@ static uint32_t find_number(const struct release *r, enum numbering numbering, c
 static void match_numbers(uint32_t *table, enum numbering numbering, const struct release *from,
 			  const struct release *to)
 {
-	for (uint32_t i = 0; from->word(numbering, i) != NULL; i++) {
+	for (uint32_t i = 0; from->word(numbering, i) != nullptr; i++) {
 		CHECK(i < NUMBERS_MAX);
 		table[i] = find_number(to, numbering, from->word(numbering, i));
 	}
@@ -35,7 +36,7 @@ static void match_numbers(uint32_t *table, enum numbering numbering, const struc
 
 static void check_sizes(const struct extent *today, const struct extent *previous)
 {
-	for (; today->name != NULL; today++, previous++) {
+	for (; today->name != nullptr; today++, previous++) {
 		if (today->size != previous->size)
 			errx(2, "%s has changed its size: convert it in %s", today->name, __FILE__);
 	}
@@ -46,7 +47,7 @@ static void convert_bridge(const struct bridge_facts *facts, struct bridge_facts
 	const struct extent *from = release_today.bridge_fields;
 	const struct extent *to = release_previous.bridge_fields;
 
-	for (; from->name != NULL; from++, to++)
+	for (; from->name != nullptr; from++, to++)
 		memcpy((char *)out + to->offset, (const char *)facts + from->offset, from->size);
 }
 
@@ -106,7 +107,7 @@ const struct release *previous_open(void)
 {
 	static struct release adapted;
 
-	if (&release_previous == NULL)
+	if (&release_previous == nullptr)
 		errx(2, "--beside needs the programs of \"make beside-build\"");
 	check_sizes(release_today.values, release_previous.values);
 	check_sizes(release_today.bridge_fields, release_previous.bridge_fields);

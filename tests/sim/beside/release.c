@@ -17,7 +17,7 @@ static const struct extent values[] = {
 };
 
 #define FIELD(name) \
-	{ #name, sizeof(((struct bridge_facts *)NULL)->name), offsetof(struct bridge_facts, name) }
+	{ #name, sizeof(((struct bridge_facts *)nullptr)->name), offsetof(struct bridge_facts, name) }
 static const struct extent bridge_fields[] = {
 	FIELD(connected), FIELD(fencer), FIELD(fences_first), FIELD(known), FIELD(fencing_enabled),
 	FIELD(maintenance), FIELD(running), FIELD(unable), FIELD(weight),
@@ -36,7 +36,7 @@ static const char *find_word(enum numbering numbering, uint32_t number)
 		return actions[number];
 	if (numbering == NUMBERS_LOG && number < ARRAY_SIZE(log_event_types))
 		return log_event_types[number].word;
-	return NULL;
+	return nullptr;
 }
 
 static struct pair_seen pair_see(const struct pair *p)
@@ -60,12 +60,11 @@ static const struct decree *find_decree(const struct arb *a)
 	return &a->decree;
 }
 
-static bool switch_off(const char *rules)
+static bool switch_off([[maybe_unused]] const char *rules)
 {
 #ifdef MUTANT_ENABLE
 	return mutant_select(rules);
 #else
-	(void)rules;
 	return false;
 #endif
 }

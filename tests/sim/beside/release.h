@@ -57,7 +57,8 @@ struct release {
 	/* returns: false if there is no such rule, or if this build cannot switch rules off. */
 	bool (*switch_off)(const char *rules);
 
-	/* returns: the word for a type of event, action or log event; NULL after the last one. */
+	/* returns: the word for a type of event, action or log event; nullptr after the last
+	 * one. */
 	const char *(*word)(enum numbering numbering, uint32_t number);
 	const struct extent *values;	    /* that pass between the releases as they are */
 	const struct extent *bridge_fields; /* that both releases have */

@@ -158,7 +158,7 @@ static void gentle_trouble(struct world *w, uint64_t at, uint32_t ms)
 	bool witness = false;
 
 	for (uint32_t s = 0; s < w->arbiters; s++)
-		witness |= (arbiters & 1u << s) != 0 && w->arbiter[s].witness != NULL;
+		witness |= (arbiters & 1u << s) != 0 && w->arbiter[s].witness != nullptr;
 	w->trouble.free_at += witness ? RECONNECT_MS * MS : 0;
 	arbiter_trouble(w, at, arbiters, ms);
 }
@@ -287,7 +287,7 @@ static bool any_useless(const struct world *w)
 	for (uint32_t i = 0; i < w->arbiters; i++) {
 		const struct sim_arbiter *s = &w->arbiter[i];
 
-		useless |= !arbiter_intact(s) || (s->witness != NULL && s->witness->lost);
+		useless |= !arbiter_intact(s) || (s->witness != nullptr && s->witness->lost);
 	}
 	return useless;
 }
@@ -299,7 +299,7 @@ static bool any_can_lead(const struct world *w)
 		const struct node *n = &w->node[i];
 
 		if (winner_can_cast(w, n) && slots_bit(n) != 0 &&
-		    (slot_map_find(&w->header, n->id) != SLOT_NONE || record_last(w, n) != NULL))
+		    (slot_map_find(&w->header, n->id) != SLOT_NONE || record_last(w, n) != nullptr))
 			return true;
 	}
 	return false;

@@ -322,9 +322,9 @@ static uint64_t forming(const struct world *w, uint32_t u)
 
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		const struct ring *r = w->node[i].vq.ring >= 0 ? &w->net.ring[w->node[i].vq.ring]
-							       : NULL;
+							       : nullptr;
 
-		if (r != NULL && (r->members & slot_bit(u)) != 0 && totem_reachable(w, i) &&
+		if (r != nullptr && (r->members & slot_bit(u)) != 0 && totem_reachable(w, i) &&
 		    (spreads(w, i) || !decided(w, r)))
 			in |= r->members;
 	}
@@ -387,11 +387,11 @@ void combined_back(struct world *w)
  * ring, and is in a ring of its own? */
 void combined_death(struct world *w, const struct node *u)
 {
-	const struct ring *r = u->vq.ring >= 0 ? &w->net.ring[u->vq.ring] : NULL;
+	const struct ring *r = u->vq.ring >= 0 ? &w->net.ring[u->vq.ring] : nullptr;
 
 	if (w->class == CLASS_GENTLE)
 		expect_loss(w, u);
-	for (uint32_t i = 0; i < w->nodes && r != NULL && u->power && !u->vq.frozen; i++) {
+	for (uint32_t i = 0; i < w->nodes && r != nullptr && u->power && !u->vq.frozen; i++) {
 		const struct node *v = &w->node[i];
 
 		if (v != u && v->vq.up && v->vq.ring >= 0 && v->vq.life_at > u->vq.ring_at &&

@@ -47,7 +47,7 @@ static void save(struct world *w, struct sim_arbiter *s)
 static void put_back(struct world *w, struct sim_arbiter *s, uint64_t slots)
 {
 	for (uint32_t i = 0; i < w->nodes; i++)
-		for (uint32_t c = 0; c < 2 && s->saved[i][c] != NULL; c++) {
+		for (uint32_t c = 0; c < 2 && s->saved[i][c] != nullptr; c++) {
 			if ((slots & slot_bit(i)) == 0 || s->saved[i][c] == s->copy[i][c])
 				continue;
 			w->cover[COVER_BACK]++;
@@ -134,7 +134,7 @@ static void do_one(struct world *w, enum op op, const struct worker *k, uint32_t
 	case OP_DISK_SAVE:
 		TRACE(w, "%s is copied", disk);
 		save(w, s);
-		if (s->witness != NULL)
+		if (s->witness != nullptr)
 			storage_save(w, s);
 		break;
 	case OP_DISK_BACK:
@@ -242,7 +242,7 @@ void corruption_plan(struct world *w)
 static bool beyond_repair(struct world *w, uint32_t arbiter)
 {
 	static struct slot_read r;
-	struct proposal_id seen = { 0 }, bal = { 0 };
+	struct proposal_id seen = {}, bal = {};
 	struct sim_arbiter *s = &w->arbiter[arbiter];
 	bool lost = s->blank || s->life > 1;
 
@@ -260,7 +260,7 @@ static bool beyond_repair(struct world *w, uint32_t arbiter)
 	}
 	lost |= number_compare(&seen, &bal) > 0;
 	w->cover[COVER_SPOILED] += lost;
-	return lost || (s->witness != NULL && s->witness->lost);
+	return lost || (s->witness != nullptr && s->witness->lost);
 }
 
 bool corruption_final(struct world *w)

@@ -50,7 +50,7 @@ void fault_split(struct world *w, const uint32_t *part)
 
 static void isolate(struct world *w, const struct node *n)
 {
-	uint32_t part[PEERS] = { 0 };
+	uint32_t part[PEERS] = {};
 
 	part[n->index] = 1;
 	fault_split(w, part);
@@ -60,7 +60,7 @@ static void isolate(struct world *w, const struct node *n)
 static void split_seed(struct world *w, uint32_t seed)
 {
 	struct rng r = { seed };
-	uint32_t part[PEERS] = { 0 };
+	uint32_t part[PEERS] = {};
 	uint64_t k = rng_below(&r, 100);
 	uint32_t ways = k < 65 ? 2 : k < 85 ? 3 : w->nodes;
 	bool any = false;
@@ -161,7 +161,7 @@ static void do_worker(struct world *w, enum op op, struct worker *k, uint32_t pa
 		path_lost(w, k, param != 0);
 		break;
 	case OP_WRITE_FAULT:
-		if (witness_of(w, k) != NULL) {
+		if (witness_of(w, k) != nullptr) {
 			link_fault(w, k, param % LINK_FAULTS + 8 * (uint32_t)w->takeover_ms);
 			break;
 		}
@@ -169,7 +169,7 @@ static void do_worker(struct world *w, enum op op, struct worker *k, uint32_t pa
 		k->next_write = (enum write_fault)param;
 		break;
 	case OP_LINK:
-		if (witness_of(w, k) != NULL)
+		if (witness_of(w, k) != nullptr)
 			link_fault(w, k, param);
 		break;
 	case OP_SLOW:
@@ -520,14 +520,14 @@ void fault_cause(struct world *w, enum how how, enum op op, struct node *n, uint
 
 	if (arbiters == 0 && fault_of_arbiter(op, param))
 		arbiters = trouble_draw(w);
-	if (w->tape != NULL && !tape_fault(w, how, op, n, param, arbiters))
+	if (w->tape != nullptr && !tape_fault(w, how, op, n, param, arbiters))
 		return;
 	if (gentle && how == HOW_CHOSEN && op != OP_KILL)
 		n->lasting.may_lose_until = NEVER;
 	fault_do(w, op, n, param, arbiters);
 	if (gentle && how == HOW_PLANNED && !costs_nothing(op) && watched(w, n))
 		n->lasting.may_lose_until = w->now + w->plan.bound_us / 2;
-	if (w->tape != NULL)
+	if (w->tape != nullptr)
 		tape_done(w);
 }
 

@@ -78,7 +78,7 @@ static void heal_arbiters(struct world *w)
 	for (uint32_t s = 0; s < w->arbiters; s++) {
 		w->arbiter[s].stall_until = w->now;
 		w->arbiter[s].slow_us = 0;
-		if (w->arbiter[s].witness != NULL)
+		if (w->arbiter[s].witness != nullptr)
 			witness_heal(w, w->arbiter[s].witness);
 	}
 	fault_do(w, OP_ARBITER_BACK, &w->node[0], 0, 0);
@@ -174,7 +174,7 @@ static void power_loss(struct world *w)
 
 		if ((keep & slot_bit(i)) != 0)
 			continue;
-		if (last != NULL && !ballot_none(&last->slot.leading))
+		if (last != nullptr && !ballot_none(&last->slot.leading))
 			w->cover[COVER_LEADER_LOST]++;
 		fault_cause(w, HOW_LAST, OP_POWER_OFF, &w->node[i], 0, 0);
 	}
@@ -341,7 +341,7 @@ void schedule_phase(struct world *w, bool first_deadline)
 		return;
 	}
 	w->plan.phase++;
-	if (w->tape != NULL)
+	if (w->tape != nullptr)
 		tape_phase(w);
 	switch ((enum phase)w->plan.phase) {
 	case PHASE_FAULTS:

@@ -2,13 +2,13 @@
 /* sim: what the nodes have agreed on is never lost (protocol.md#the-register). */
 #include "tests/sim/world/world.h"
 
-/* returns: NULL: no block had this value yet. */
+/* returns: nullptr: no block had this value yet. */
 static struct proposal *find(const struct proposals *p, const struct proposal_id *bal)
 {
 	for (uint32_t i = p->count; i > 0; i--)
 		if (number_compare(&p->list[i - 1].bal, bal) == 0)
 			return &p->list[i - 1];
-	return NULL;
+	return nullptr;
 }
 
 static struct proposal *add(struct proposals *p, const struct slot *s)
@@ -53,12 +53,12 @@ void agreement_landed(struct world *w, const struct worker *k, const struct slot
 	if (w->corruption.any || number_none(&s->bal))
 		return;
 	v = find(p, &s->bal);
-	if (v == NULL)
+	if (v == nullptr)
 		compare(w, p, add(p, s));
 	else if (number_compare(&v->grant, &s->value.grant.number) != 0)
 		fail(w, "S1: node %u: one number, two values", k->node->id);
 	v = find(p, &s->seen);
-	if (v == NULL || v->accepted)
+	if (v == nullptr || v->accepted)
 		return;
 	v->accepted = true;
 	compare(w, p, v);
@@ -71,7 +71,7 @@ static bool acceptance_shown(const struct world *w)
 	for (uint32_t s = 0; s < w->arbiters; s++) {
 		const struct sim_arbiter *st = &w->arbiter[s];
 
-		if (st->blank || (st->witness != NULL && st->witness->lost))
+		if (st->blank || (st->witness != nullptr && st->witness->lost))
 			continue;
 		for (uint32_t i = 0; i < 2 * w->nodes; i++) {
 			const struct blob *b = st->copy[i / 2][i % 2];

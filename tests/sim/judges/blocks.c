@@ -11,7 +11,7 @@ static void check_copy(struct world *w, const struct node *n, const struct actio
 
 	/* A witness changes copies behind a node's back: in a crash, and with a late block. Whether
 	 * that does harm is for the other judges to say. */
-	if (st->witness != NULL)
+	if (st->witness != nullptr)
 		return;
 	/* A write reported as failed may have landed: the core must read before it repeats it. */
 	if (x->whole && (!y->whole || x->slot.sequence > y->slot.sequence))
@@ -127,7 +127,7 @@ void check_restart(struct world *w, struct node *n)
 		r->has_submitted = false;
 		r->read_ms = 0;
 	}
-	w->cover[COVER_RESTART_CASTING] += last != NULL && last->slot.cast == CAST_GRANT;
+	w->cover[COVER_RESTART_CASTING] += last != nullptr && last->slot.cast == CAST_GRANT;
 }
 
 void check_opened(const struct worker *k)

@@ -51,7 +51,7 @@ static void check_healthy(struct world *w, const struct node *n, const struct no
 static bool check_allowed(struct world *w, const struct node *n, const struct node *t)
 {
 	w->cover[COVER_JUDGED_V]++;
-	if (t == NULL || t == n)
+	if (t == nullptr || t == n)
 		fail(w, "V: node %u evicts itself or an unknown node", n->id);
 	else if (w->evict.maintenance)
 		fail(w, "V: node %u evicts node %u in maintenance mode", n->id, t->id);
@@ -134,7 +134,7 @@ static void check_managed(struct world *w, const struct node *n, const struct no
 
 		if (o->id == 0 || o->withdrawn || o->why != EVICT_DEAD)
 			continue;
-		if (other != NULL && other != t && is_managed(w, other))
+		if (other != nullptr && other != t && is_managed(w, other))
 			fail(w, "V: node %u evicts nodes %u and %u together", n->id, other->id,
 			     t->id);
 	}
@@ -164,7 +164,7 @@ static void poisoned(struct world *w, const struct worker *by, const struct pois
 	struct node *t = fencing_node(w, p->node_id);
 	struct history *h;
 
-	if (t == NULL || t->incarnation != p->incarnation ||
+	if (t == nullptr || t->incarnation != p->incarnation ||
 	    t->worker[by->arbiter].disk != by->disk)
 		return;
 	h = &t->history;
@@ -240,7 +240,7 @@ void eviction_dog(struct world *w, const struct node *n, uint64_t number)
 
 	for (uint32_t s = 0; s < w->arbiters; s++)
 		lied_to |= n->worker[s].lied_to;
-	if (!w->plan.calm && !lied_to && last != NULL && last->number == number &&
+	if (!w->plan.calm && !lied_to && last != nullptr && last->number == number &&
 	    n->clock.paused_until < n->history.landed_at)
 		fail(w, "V: node %u still runs, although its armed watchdog should have reset it",
 		     n->id);

@@ -11,7 +11,7 @@ const struct granted *grants_find(const struct world *w, const struct proposal_i
 	for (uint32_t i = g->count; i > 0; i--)
 		if (number_compare(&g->list[i - 1].grant.number, number) == 0)
 			return &g->list[i - 1];
-	return NULL;
+	return nullptr;
 }
 
 const struct granted *grants_find_of(const struct world *w, const struct node *n,
@@ -49,7 +49,7 @@ static void count_waits(struct world *w, const struct worker *k, const struct gr
 static void new_grant(struct world *w, const struct worker *k, const struct agreed_state *v)
 {
 	const struct grants *all = &w->grants;
-	const struct grant *g = &v->grant, *last = NULL;
+	const struct grant *g = &v->grant, *last = nullptr;
 	uint64_t old = 0;
 
 	if (g->set == 0) {
@@ -59,7 +59,7 @@ static void new_grant(struct world *w, const struct worker *k, const struct agre
 		w->cover[COVER_REVOCATION] += v->pending != 0;
 		return;
 	}
-	for (uint32_t i = all->count; i > 0 && last == NULL; i--) {
+	for (uint32_t i = all->count; i > 0 && last == nullptr; i--) {
 		if (all->list[i - 1].grant.set != 0)
 			last = &all->list[i - 1].grant;
 		old |= all->list[i - 1].grant.set | all->list[i - 1].pending;
@@ -76,9 +76,9 @@ static void new_grant(struct world *w, const struct worker *k, const struct agre
 	}
 	w->cover[COVER_AHEAD] += g->ahead == AHEAD_ON;
 	w->cover[COVER_AHEAD_WITHDRAWN] += g->ahead == AHEAD_WITHDRAWN;
-	if (last != NULL && ring_same(&last->ring, &g->ring))
+	if (last != nullptr && ring_same(&last->ring, &g->ring))
 		w->cover[COVER_GROWTH] += (last->set & ~g->set) == 0 && last->set != g->set;
-	else if (last != NULL)
+	else if (last != nullptr)
 		w->cover[COVER_FAILOVER]++;
 	count_waits(w, k, g, old);
 }
@@ -92,7 +92,8 @@ void grants_landed(struct world *w, const struct worker *k, const struct slot *s
 		return;
 	known = grants_find(w, &s->value.grant.number);
 	/* Numbers that a disk has lost may be given again. */
-	if (known != NULL && (!w->corruption.any || grants_same(&known->grant, &s->value.grant))) {
+	if (known != nullptr &&
+	    (!w->corruption.any || grants_same(&known->grant, &s->value.grant))) {
 		if (!grants_same(&known->grant, &s->value.grant))
 			fail(w, "S1: node %u: one grant number, two grants", k->node->id);
 		g->list[known - g->list].writers |= slot_bit(k->node->index);

@@ -57,10 +57,10 @@ void record_landed(struct world *w, const struct worker *k, struct blob *b);
 void record_read(struct world *w, struct node *n, uint32_t arbiter, const struct event_io *io);
 /* returns: hold_ms + poll_ms, as the slot of n publishes them on a majority. */
 uint64_t record_late_ms(const struct world *w, const struct node *n);
-/* returns: the newest block of n on any arbiter, or NULL. */
+/* returns: the newest block of n on any arbiter, or nullptr. */
 const struct blob *record_last(const struct world *w, const struct node *n);
-/* returns: the block that landed last, even if the arbiter was replaced since; or NULL.  What was
- * decided by it stays right. */
+/* returns: the block that landed last, even if the arbiter was replaced since; or nullptr.  What
+ * was decided by it stays right. */
 const struct blob *record_shown(const struct record *r);
 /* returns: the incarnation in the block that n submitted last. */
 uint64_t record_incarnation(const struct world *w, const struct node *n);
@@ -95,7 +95,7 @@ struct grants {
 	uint32_t count, capacity;
 };
 
-/* returns: NULL: there was none with this number. */
+/* returns: nullptr: there was none with this number. */
 const struct granted *grants_find(const struct world *w, const struct proposal_id *number);
 /* The same, but the grant that n itself has last written under this number, if there is one. */
 const struct granted *grants_find_of(const struct world *w, const struct node *n,

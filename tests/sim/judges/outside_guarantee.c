@@ -45,7 +45,7 @@ static uint64_t published_until(const struct world *w, const struct node *n)
 	const struct blob *last = record_last(w, n);
 	uint64_t until = n->vq.d_until, shown = until;
 
-	if (last != NULL)
+	if (last != nullptr)
 		shown = n->vq.poll_at + clock_span_us(n, last->slot.timings.counted_ms);
 	return shown < until ? shown : until;
 }
@@ -217,7 +217,7 @@ enum outside outside_guarantee(const struct world *w, const struct node *n)
 		return OUTSIDE_ARMED_AGAIN;
 	/* Corosync reloaded longer times, or armed its timer with them, and no daemon could
 	 * publish them. */
-	if ((dead || hung(w, n)) && last != NULL &&
+	if ((dead || hung(w, n)) && last != nullptr &&
 	    (last->slot.timings.counted_ms < n->conf.timeout_ms + n->conf.sync_timeout_ms ||
 	     last->slot.timings.counted_ms < v->armed_counted_ms))
 		return OUTSIDE_RELOADED;

@@ -15,12 +15,12 @@ static bool newer(const struct blob *a, const struct blob *b)
 
 const struct blob *record_last(const struct world *w, const struct node *n)
 {
-	const struct blob *last = NULL;
+	const struct blob *last = nullptr;
 
 	for (uint32_t s = 0; s < w->arbiters; s++) {
 		const struct record *r = &n->record[s];
 
-		if (r->has_landed && (last == NULL || newer(r->landed, last)))
+		if (r->has_landed && (last == nullptr || newer(r->landed, last)))
 			last = r->landed;
 	}
 	return last;
@@ -28,7 +28,7 @@ const struct blob *record_last(const struct world *w, const struct node *n)
 
 const struct blob *record_shown(const struct record *r)
 {
-	return r->has_landed || r->replaced ? r->landed : NULL;
+	return r->has_landed || r->replaced ? r->landed : nullptr;
 }
 
 /* returns: when the contents of b first landed on an arbiter.  A copy that comes late is no sign of
@@ -38,7 +38,7 @@ static uint64_t first_landed_at(struct world *w, struct landings *all, struct bl
 				uint64_t before)
 {
 	struct landing *s = &all->landing[b->content % (ARRAY_SIZE(all->landing))];
-	bool newest = all->newest == NULL || slot_newer(&b->slot, &all->newest->slot);
+	bool newest = all->newest == nullptr || slot_newer(&b->slot, &all->newest->slot);
 
 	if (newest) {
 		blob_put(w, all->newest);
@@ -69,15 +69,15 @@ void record_landed(struct world *w, const struct worker *k, struct blob *b)
 
 uint64_t record_incarnation(const struct world *w, const struct node *n)
 {
-	const struct blob *last = NULL;
+	const struct blob *last = nullptr;
 
 	for (uint32_t s = 0; s < w->arbiters; s++) {
 		const struct record *r = &n->record[s];
 
-		if (r->has_landed && (last == NULL || r->landed->number > last->number))
+		if (r->has_landed && (last == nullptr || r->landed->number > last->number))
 			last = r->landed;
 	}
-	return last != NULL ? last->slot.incarnation : 0;
+	return last != nullptr ? last->slot.incarnation : 0;
 }
 
 /* Each arbiter has a sequence of its own, with or without ranges. */
@@ -94,7 +94,7 @@ void record_changes(struct world *w, struct node *n, struct blob *b)
 {
 	if (w->witnesses == 0)
 		return;
-	if (n->submitted != NULL) {
+	if (n->submitted != nullptr) {
 		struct slot before = n->submitted->slot;
 
 		before.reads = b->slot.reads;
@@ -117,7 +117,7 @@ void record_content(const struct world *w, const struct node *n, struct blob *b)
 
 uint64_t record_most(const struct world *w, const uint64_t value[ARBITERS_MAX])
 {
-	uint64_t top[ARBITERS_MAX / 2 + 1] = { 0 }; /* the highest values, in order */
+	uint64_t top[ARBITERS_MAX / 2 + 1] = {}; /* the highest values, in order */
 
 	for (uint32_t s = 0; s < w->arbiters; s++) {
 		uint64_t v = value[s];
@@ -143,7 +143,7 @@ uint64_t record_most_at(const struct world *w, const struct node *n, size_t offs
 
 uint64_t record_late_ms(const struct world *w, const struct node *n)
 {
-	uint64_t late_ms[ARBITERS_MAX] = { 0 }, most_ms;
+	uint64_t late_ms[ARBITERS_MAX] = {}, most_ms;
 
 	for (uint32_t s = 0; s < w->arbiters; s++) {
 		const struct record *r = &n->record[s];

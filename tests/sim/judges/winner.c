@@ -39,7 +39,7 @@ bool winner_can_cast(const struct world *w, const struct node *n)
  * the last grant. */
 static struct party party_of(const struct world *w, uint32_t part)
 {
-	struct party p = { 0 };
+	struct party p = {};
 
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		const struct node *n = &w->node[i];
@@ -138,7 +138,7 @@ static bool needs_only_the_device(const struct world *w, uint32_t part, uint64_t
 
 static uint64_t best_party(struct world *w, bool last_resort)
 {
-	struct party best = { 0 };
+	struct party best = {};
 	enum cover last = COVER_COUNT;
 	uint64_t all = 0;
 	uint64_t seen = 0;

@@ -50,7 +50,7 @@ static void watch(const struct world *w, struct node *n, const struct node *peer
 		a->fencing_ms = w->now_ms;
 	if (may_rely_on_sbd(n))
 		a->sbd_ms = w->now_ms;
-	if (w->server.connection[n - w->node] != NULL)
+	if (w->server.connection[n - w->node] != nullptr)
 		a->client_ms = w->now_ms;
 	else
 		a->no_client_ms = w->now_ms;

@@ -66,7 +66,7 @@ static void send_order(struct world *w, uint32_t i, const struct qnet_order *o)
 	} else if (o->connection == n->daemon.number && o->type == QNET_CLOSE) {
 		world_say(w, i, "closes its connection");
 		net_close(w, i);
-	} else if (o->connection == n->daemon.number && n->connection != NULL) {
+	} else if (o->connection == n->daemon.number && n->connection != nullptr) {
 		net_send(w, n->connection, &n->connection->up,
 			 (struct packet){ .request = o->request });
 	}
@@ -250,16 +250,16 @@ static void run_decider(struct world *w, uint32_t i)
 	if (w->now_ms >= d->service_stall_ms)
 		d->heard_count = 0;
 	if (net_opened(w, i))
-		tell_news(w, i, n->connection != NULL ? QNET_OPENED : QNET_CLOSED,
-			  (struct qnet_reply){ 0 });
-	while (n->connection != NULL && net_receive(w, n->connection, &n->connection->down, &p))
+		tell_news(w, i, n->connection != nullptr ? QNET_OPENED : QNET_CLOSED,
+			  (struct qnet_reply){});
+	while (n->connection != nullptr && net_receive(w, n->connection, &n->connection->down, &p))
 		tell_news(w, i, p.closes ? QNET_CLOSED : QNET_RECEIVED, p.reply);
 	feed_node(w, i);
 	if (world_due(w, d->decider_ms))
 		daemon_tell(w, i, &(struct event){ .type = EVENT_TICK });
 	if (world_due(w, d->decider_ms))
 		world_blame(w, "a tick has left something due");
-	d->feed.user = NULL;
+	d->feed.user = nullptr;
 }
 
 void daemon_remember(struct world *w, uint32_t i)
@@ -292,8 +292,8 @@ void daemon_start_decider(struct world *w, uint32_t i)
 	d->told_sbd = false;
 	feed_config(&d->feed, &d->policy, &nodes, false, 0);
 	feed_facts(w, i);
-	feed_start(&d->feed, w->plan->check_ms != 0 ? &checks : NULL, &d->report, &left);
-	d->feed.user = NULL;
+	feed_start(&d->feed, w->plan->check_ms != 0 ? &checks : nullptr, &d->report, &left);
+	d->feed.user = nullptr;
 }
 
 /* ---- the voter ---- */

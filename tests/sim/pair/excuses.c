@@ -45,17 +45,17 @@ static const struct trial trials[] = {
 
 static bool begins_with(const char *violation, const char *start)
 {
-	return violation != NULL && strncmp(violation, start, strlen(start)) == 0;
+	return violation != nullptr && strncmp(violation, start, strlen(start)) == 0;
 }
 
 static bool trial_is_noticed(struct world *w, const struct trial *t)
 {
-	bool passes = world_run(w, &t->plan, 1, false) == NULL;
+	bool passes = world_run(w, &t->plan, 1, false) == nullptr;
 	const char *violation;
 
 	CHECK(release_today.switch_off(t->rule));
 	violation = world_run(w, &t->plan, 1, false);
-	CHECK(release_today.switch_off(NULL));
+	CHECK(release_today.switch_off(nullptr));
 	return passes && begins_with(violation, t->violation);
 }
 
@@ -64,7 +64,7 @@ static bool idle_daemons_are_noticed(struct world *w)
 {
 	static const struct plan plan = { .step = { { .at_ms = 20000, .fault = END } } };
 
-	if (world_run(w, &plan, 1, false) != NULL)
+	if (world_run(w, &plan, 1, false) != nullptr)
 		return false;
 	for (uint32_t i = 0; i < 2; i++) {
 		w->node[i].corosync.syncing = true;

@@ -12,7 +12,7 @@
 enum { STORY_SEEDS = 10, NEWCOMER_RUNS = 300, FINDING_SIZE = 160 };
 
 static struct world world;
-static const struct release *previous;	   /* that one node of each schedule runs, or NULL */
+static const struct release *previous;	   /* that one node of each schedule runs, or nullptr */
 static uint64_t left_to_fencing, upgrades; /* schedules */
 static uint64_t left_to_sbd, stale_sbd, sbd_overlap_ms;
 static struct excused excused;
@@ -29,7 +29,7 @@ static bool find_in_stories(char *finding)
 
 	for (uint64_t seed = 1; seed <= STORY_SEEDS; seed++) {
 		for (uint32_t i = 0; story_run(&world, i, seed, false, &name, &violation); i++) {
-			if (violation == NULL)
+			if (violation == nullptr)
 				continue;
 			(void)snprintf(finding, FINDING_SIZE,
 				       "%s (--story %u --seed %" PRIu64 ": %s)", violation, i, seed,
@@ -44,9 +44,9 @@ static bool schedule_fails(const struct release *beside, uint64_t seed, char *fi
 {
 	const char *violation = schedule_run(&world, beside, seed, false);
 
-	if (violation != NULL)
+	if (violation != nullptr)
 		(void)snprintf(finding, FINDING_SIZE, "%s (--seed %" PRIu64 ")", violation, seed);
-	return violation != NULL;
+	return violation != nullptr;
 }
 
 /* in: lists, whether to name each schedule that fails. Otherwise the first one ends the search. */
@@ -80,7 +80,7 @@ static bool find_in_kept_schedules(char *finding)
 					  2070910557, 2070920482, 3678159603, 3109409421 };
 
 	for (size_t i = 0; i < ARRAY_SIZE(seeds); i++)
-		if (schedule_fails(NULL, seeds[i], finding))
+		if (schedule_fails(nullptr, seeds[i], finding))
 			return true;
 	return false;
 }
@@ -158,7 +158,7 @@ static void check_rules(struct tally *t, uint64_t runs)
 	check_excuses(t);
 	check_judge(t, "Q1", "cut_off_node_waits_on");
 	check_judge(t, "Q2", "a_nack_ends_the_silence");
-	for (const char *name = mutant_next(NULL); name != NULL; name = mutant_next(name)) {
+	for (const char *name = mutant_next(nullptr); name != nullptr; name = mutant_next(name)) {
 		char finding[FINDING_SIZE] = "nothing fails without this rule";
 
 		if (!is_voters_rule(name) && mutant_select(name))
@@ -174,11 +174,11 @@ static void check_rules(struct tally *t, uint64_t runs)
 
 static int check_all(uint64_t first, uint64_t runs, bool rules)
 {
-	struct tally t = { 0 };
+	struct tally t = {};
 	char finding[FINDING_SIZE] = "";
 	char what[40];
 
-	if (previous == NULL) {
+	if (previous == nullptr) {
 		report(&t, !find_in_stories(finding), "stories", finding);
 		finding[0] = 0;
 		if (!schedule_has_sbd)
@@ -192,7 +192,7 @@ static int check_all(uint64_t first, uint64_t runs, bool rules)
 		printf("# %" PRIu64 " to sbd, for up to %" PRIu64 " ms; in %" PRIu64
 		       " the holder no longer had it\n",
 		       left_to_sbd, sbd_overlap_ms, stale_sbd);
-	if (previous != NULL)
+	if (previous != nullptr)
 		printf("# %" PRIu64 " of them upgraded the previous release\n", upgrades);
 	promise_print(&excused);
 	if (rules && !t.failed)
@@ -209,29 +209,29 @@ static int show_one(uint64_t story, uint64_t seed)
 		violation = schedule_run(&world, previous, seed, true);
 	else
 		(void)story_run(&world, (uint32_t)story, seed, true, &name, &violation);
-	printf("%s\n", violation != NULL ? violation : "ok");
-	return violation != NULL;
+	printf("%s\n", violation != nullptr ? violation : "ok");
+	return violation != nullptr;
 }
 
 int main(int argc, char **argv)
 {
 	static const struct option options[] = {
-		{ "runs", required_argument, NULL, 'r' },
-		{ "first-seed", required_argument, NULL, 'f' },
-		{ "seed", required_argument, NULL, 's' },
-		{ "story", required_argument, NULL, 't' },
-		{ "without", required_argument, NULL, 'w' },
-		{ "rules", no_argument, NULL, 'm' },
-		{ "beside", no_argument, NULL, 'b' },
-		{ "sbd", no_argument, NULL, 'd' },
+		{ "runs", required_argument, nullptr, 'r' },
+		{ "first-seed", required_argument, nullptr, 'f' },
+		{ "seed", required_argument, nullptr, 's' },
+		{ "story", required_argument, nullptr, 't' },
+		{ "without", required_argument, nullptr, 'w' },
+		{ "rules", no_argument, nullptr, 'm' },
+		{ "beside", no_argument, nullptr, 'b' },
+		{ "sbd", no_argument, nullptr, 'd' },
 		{ 0 },
 	};
 	uint64_t first = 1, runs = 1000, seed = 0, story = NEVER;
 	bool rules = false, valid = true;
-	const char *without = NULL;
+	const char *without = nullptr;
 	const struct release *faulty;
 
-	for (int c; valid && (c = getopt_long(argc, argv, "", options, NULL)) != -1;) {
+	for (int c; valid && (c = getopt_long(argc, argv, "", options, nullptr)) != -1;) {
 		if (c == 'm')
 			rules = true;
 		else if (c == 'd')
@@ -248,10 +248,10 @@ int main(int argc, char **argv)
 							: c == 's' ? &seed
 								   : &story);
 	}
-	faulty = previous != NULL ? previous : &release_today;
-	if (without != NULL && !faulty->switch_off(without))
+	faulty = previous != nullptr ? previous : &release_today;
+	if (without != nullptr && !faulty->switch_off(without))
 		valid = false;
-	if (previous != NULL && (rules || story != NEVER))
+	if (previous != nullptr && (rules || story != NEVER))
 		valid = false;
 	if (!valid || optind != argc) {
 		(void)fprintf(stderr,

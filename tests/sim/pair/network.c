@@ -47,13 +47,13 @@ void net_close(struct world *w, uint32_t i)
 {
 	struct node *n = &w->node[i];
 
-	if (n->connection != NULL) {
+	if (n->connection != nullptr) {
 		if (n->on)
 			net_send(w, n->connection, &n->connection->up,
 				 (struct packet){ .closes = true });
 		n->connection->at_client = false;
 	}
-	n->connection = NULL;
+	n->connection = nullptr;
 	n->opens_ms = 0;
 }
 

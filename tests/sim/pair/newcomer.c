@@ -71,16 +71,16 @@ static uint32_t play(struct world *w, const struct plan *plan, uint64_t seed, bo
 {
 	const char *violation;
 
-	CHECK(release_today.switch_off(with_rule ? NULL : "a_newcomer_yields"));
+	CHECK(release_today.switch_off(with_rule ? nullptr : "a_newcomer_yields"));
 	violation = world_run(w, plan, seed, false);
-	CHECK(release_today.switch_off(NULL));
-	return violation == NULL ? world_voters(w) : 0;
+	CHECK(release_today.switch_off(nullptr));
+	return violation == nullptr ? world_voters(w) : 0;
 }
 
 struct newcomer_counts newcomer_compare(struct world *w, uint64_t runs)
 {
 	static struct plan plan;
-	struct newcomer_counts counts = { 0 };
+	struct newcomer_counts counts = {};
 
 	for (uint64_t seed = 1; seed <= runs; seed++) {
 		struct rng rng = { .state = ~seed };

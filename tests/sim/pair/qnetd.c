@@ -34,7 +34,7 @@ void qnetd_drop(struct world *w, struct connection *c, bool tell)
 		world_forgets(w, i);
 	else if (!w->node[i].fences_first)
 		world_drops(w, i);
-	w->server.connection[i] = NULL;
+	w->server.connection[i] = nullptr;
 	if (!w->server.on)
 		return;
 	if (crashes_server(&m->session[1 - i]) && !w->node[1 - i].is_stock)
@@ -56,7 +56,7 @@ void qnetd_stop(struct world *w)
 		if (w->connection[k].at_server)
 			qnetd_drop(w, &w->connection[k], true);
 	}
-	w->server.model = (struct qnetd_model){ 0 };
+	w->server.model = (struct qnetd_model){};
 }
 
 static void take_login(struct world *w, struct connection *c, const struct qnet_request *login)

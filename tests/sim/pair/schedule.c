@@ -107,11 +107,11 @@ static const char *judge_end(const struct world *w)
 	bool has_stock = n[0].is_stock || n[1].is_stock;
 
 	if (n[0].corosync.together)
-		return world_voters(w) == 3 ? NULL : "a member of the common ring has no vote";
+		return world_voters(w) == 3 ? nullptr : "a member of the common ring has no vote";
 	/* lms tells nobody when the holder has gone. */
 	if ((!n[0].on && !n[1].on) || (has_stock && w->plan->lms))
-		return NULL;
-	return world_voters(w) == 1 || world_voters(w) == 2 ? NULL : "not one node has the vote";
+		return nullptr;
+	return world_voters(w) == 1 || world_voters(w) == 2 ? nullptr : "not one node has the vote";
 }
 
 const char *schedule_run(struct world *w, const struct release *previous, uint64_t seed,
@@ -122,7 +122,7 @@ const char *schedule_run(struct world *w, const struct release *previous, uint64
 	const char *violation;
 
 	s = (struct writer){ .rng.state = ~seed };
-	if (previous != NULL)
+	if (previous != nullptr)
 		s.plan.previous[rng_below(&s.rng, 2)] = previous;
 	else if (rng_chance(&s.rng, 2000))
 		s.plan.stock[rng_below(&s.rng, 2)] = true;
@@ -146,5 +146,5 @@ const char *schedule_run(struct world *w, const struct release *previous, uint64
 	if (schedule_has_sbd)
 		add_sbd(&s);
 	violation = world_run(w, &s.plan, seed, verbose);
-	return violation != NULL ? violation : judge_end(w);
+	return violation != nullptr ? violation : judge_end(w);
 }

@@ -109,13 +109,14 @@ void stock_run(struct world *w, uint32_t i)
 		send_members(w, i);
 	s->syncing = n->corosync.syncing;
 	if (net_opened(w, i)) {
-		if (n->connection != NULL)
+		if (n->connection != nullptr)
 			send_request(w, i, (struct qnet_request){ .type = QNET_INIT });
 		else
 			disconnect(w, i);
 		s->echo_ms = w->now_ms + HEARTBEAT_MS;
 	}
-	while (n->connection != NULL && net_receive(w, n->connection, &n->connection->down, &p)) {
+	while (n->connection != nullptr &&
+	       net_receive(w, n->connection, &n->connection->down, &p)) {
 		if (p.closes || p.reply.error != QNET_NO_ERROR)
 			disconnect(w, i);
 		else
@@ -123,7 +124,7 @@ void stock_run(struct world *w, uint32_t i)
 	}
 	if (check_ends(w, &s->check) && s->logged_in)
 		send_members(w, i);
-	if (n->connection != NULL && world_due(w, s->echo_ms)) {
+	if (n->connection != nullptr && world_due(w, s->echo_ms)) {
 		if (s->awaits_echo || !s->logged_in) {
 			disconnect(w, i);
 		} else {
@@ -133,7 +134,7 @@ void stock_run(struct world *w, uint32_t i)
 		}
 		world_stir(w);
 	}
-	if (n->connection == NULL && n->opens_ms == 0 && world_due(w, s->connect_ms))
+	if (n->connection == nullptr && n->opens_ms == 0 && world_due(w, s->connect_ms))
 		net_open(w, i);
 	if (world_due(w, s->poll_ms))
 		cast(w, i, s->answer);

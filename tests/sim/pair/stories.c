@@ -394,14 +394,14 @@ static const char *run_contest(struct world *w, uint32_t number, uint64_t seed, 
 		if (verbose)
 			printf("qarbd runs on the nodes of the mask %u\n", qarbds);
 		violation = world_run(w, &plan, seed, verbose);
-		if (violation != NULL)
+		if (violation != nullptr)
 			return violation;
 		if (qarbds == NOBODY)
 			voters = world_voters(w);
 		if (world_voters(w) != voters || voters == NOBODY || voters == BOTH)
 			return "another node wins than with two stock clients";
 	}
-	return NULL;
+	return nullptr;
 }
 
 bool story_run(struct world *w, uint32_t number, uint64_t seed, bool verbose, const char **name,
@@ -410,7 +410,7 @@ bool story_run(struct world *w, uint32_t number, uint64_t seed, bool verbose, co
 	if (number < ARRAY_SIZE(stories)) {
 		*name = stories[number].name;
 		*violation = world_run(w, &stories[number].plan, seed, verbose);
-		if (*violation == NULL && stories[number].voters != ANY &&
+		if (*violation == nullptr && stories[number].voters != ANY &&
 		    world_voters(w) != stories[number].voters)
 			*violation = "other nodes have the vote in the end";
 		return true;
@@ -420,6 +420,6 @@ bool story_run(struct world *w, uint32_t number, uint64_t seed, bool verbose, co
 		return false;
 	*name = "contest";
 	/* Chance has little part in these, and they are many. */
-	*violation = seed % 10 == 0 || verbose ? run_contest(w, number, seed, verbose) : NULL;
+	*violation = seed % 10 == 0 || verbose ? run_contest(w, number, seed, verbose) : nullptr;
 	return true;
 }

@@ -26,7 +26,7 @@ void world_say(const struct world *w, uint32_t i, const char *format, ...)
 
 void world_blame(struct world *w, const char *violation)
 {
-	if (w->violation == NULL)
+	if (w->violation == nullptr)
 		w->violation = violation;
 }
 
@@ -181,7 +181,7 @@ static void power(struct world *w, uint32_t i, bool on)
 	kill_client(w, i);
 	corosync_end(w, i, false);
 	n->memory = (struct pair_past){ .sbd_pact = n->memory.sbd_pact };
-	n->decree = (struct decree_scope){ 0 };
+	n->decree = (struct decree_scope){};
 	n->forgotten_until_ms = n->lost_until_ms = 0;
 	n->voted_ms = 0;
 	n->doomed = false;
@@ -236,11 +236,11 @@ static void apply_fault(struct world *w, const struct fault_step *s)
 		n->latency_ms = s->value;
 		break;
 	case RESET:
-		if (w->server.connection[i] != NULL)
+		if (w->server.connection[i] != nullptr)
 			qnetd_drop(w, w->server.connection[i], false);
 		break;
 	case FLOW_DIES:
-		if (n->connection != NULL)
+		if (n->connection != nullptr)
 			n->connection->dead = true;
 		break;
 	case SERVER_OFF:
@@ -364,7 +364,7 @@ const char *world_run(struct world *w, const struct plan *plan, uint64_t seed, b
 		struct node *n = &w->node[i];
 
 		n->release = &release_today;
-		if (plan->previous[i] != NULL) {
+		if (plan->previous[i] != nullptr) {
 			world_say(w, i, "has the previous release");
 			n->release = plan->previous[i];
 		}
@@ -376,7 +376,7 @@ const char *world_run(struct world *w, const struct plan *plan, uint64_t seed, b
 		n->drift = 10 * ((int32_t)rng_below(&w->rng, 3) - 1);
 		power(w, i, true);
 	}
-	while (w->violation == NULL) {
+	while (w->violation == nullptr) {
 		w->next_ms = NEVER;
 		for (; world_due(w, step->at_ms); step++) {
 			if (step->fault == END)

@@ -76,7 +76,7 @@ struct fault_step {
 
 struct plan {
 	bool stock[2];
-	const struct release *previous[2]; /* not NULL: the node begins with that release */
+	const struct release *previous[2]; /* not nullptr: the node begins with that release */
 	bool lms;
 	enum tie_breaker tie_breaker; /* TIE_NODE names node 2 */
 	bool forgets_active;	      /* keep_active_partition_tie_breaker is off */
@@ -119,7 +119,7 @@ struct connection {
 struct server {
 	bool on;
 	struct qnetd_model model;
-	struct connection *connection[2]; /* NULL: the node is not logged in */
+	struct connection *connection[2]; /* nullptr: the node is not logged in */
 };
 
 /* ---- a node ---- */
@@ -302,10 +302,10 @@ static inline bool check_ends(struct world *w, struct check_run *run)
 	return true;
 }
 
-/* world.c. returns: the first violation, or NULL. */
+/* world.c. returns: the first violation, or nullptr. */
 const char *world_run(struct world *w, const struct plan *plan, uint64_t seed, bool verbose);
-void world_say(const struct world *w, uint32_t i, const char *format, ...)
-	__attribute__((format(printf, 3, 4)));
+[[gnu::format(printf, 3, 4)]]
+void world_say(const struct world *w, uint32_t i, const char *format, ...);
 void world_blame(struct world *w, const char *violation);
 /* From now on, the server may drop node i while votequorum still counts its lone vote. */
 void world_forgets(struct world *w, uint32_t i);
@@ -373,7 +373,7 @@ struct newcomer_counts newcomer_compare(struct world *w, uint64_t runs);
 
 extern bool schedule_has_sbd; /* sbd comes and goes in each schedule */
 
-/* schedule.c and stories.c. Each returns the first violation, or NULL. */
+/* schedule.c and stories.c. Each returns the first violation, or nullptr. */
 const char *schedule_run(struct world *w, const struct release *previous, uint64_t seed,
 			 bool verbose);
 /* out: name, of the story. returns: false if there is none with this number. */

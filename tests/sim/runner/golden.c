@@ -12,7 +12,7 @@ int golden_check(const char *golden, bool update, const char *text)
 	char want[4096];
 	int rc = 0;
 
-	if (f == NULL) {
+	if (f == nullptr) {
 		fprintf(stderr, "sim: %s: %s\n", golden, strerror(errno));
 		return 1;
 	}
@@ -21,7 +21,7 @@ int golden_check(const char *golden, bool update, const char *text)
 	for (size_t line = 1; !update && rc == 0; line++) {
 		int length = (int)strcspn(text, "\n");
 
-		if (fgets(want, sizeof(want), f) == NULL)
+		if (fgets(want, sizeof(want), f) == nullptr)
 			want[0] = '\0';
 		if (want[0] == '\0' && text[0] == '\0')
 			break;

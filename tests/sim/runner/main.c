@@ -44,7 +44,7 @@ static bool take_argument(struct options *o, const struct option_row *row, const
 {
 	uint64_t n;
 
-	if (row->text != NULL) {
+	if (row->text != nullptr) {
 		*row->text = text;
 		return true;
 	}
@@ -52,7 +52,7 @@ static bool take_argument(struct options *o, const struct option_row *row, const
 		o->arbiters_any = true;
 		return true;
 	}
-	if (row->value != NULL)
+	if (row->value != nullptr)
 		return parse_number(text, row->value);
 	if (!parse_number(text, &n) || n < 1 || n > row->max)
 		return false;
@@ -62,7 +62,7 @@ static bool take_argument(struct options *o, const struct option_row *row, const
 
 static bool parse(struct options *o, int argc, char **argv)
 {
-	const char *class = NULL;
+	const char *class = nullptr;
 	bool beside = false;
 	const struct option_row rows[] = {
 		{ "--verbose", .given = &o->verbose },
@@ -99,36 +99,36 @@ static bool parse(struct options *o, int argc, char **argv)
 	for (int i = 1; i < argc; i++) {
 		const struct option_row *row = rows;
 
-		while (row->name != NULL && strcmp(row->name, argv[i]) != 0)
+		while (row->name != nullptr && strcmp(row->name, argv[i]) != 0)
 			row++;
-		if (row->name == NULL && (argv[i][0] == '-' || o->story != NULL))
+		if (row->name == nullptr && (argv[i][0] == '-' || o->story != nullptr))
 			return false;
-		if (row->name == NULL)
+		if (row->name == nullptr)
 			o->story = argv[i];
-		if (row->given != NULL)
+		if (row->given != nullptr)
 			*row->given = true;
-		if ((row->text != NULL || row->value != NULL || row->count != NULL) &&
+		if ((row->text != nullptr || row->value != nullptr || row->count != nullptr) &&
 		    (++i == argc || !take_argument(o, row, argv[i])))
 			return false;
 	}
-	if (beside && (o->story != NULL || o->mutants))
+	if (beside && (o->story != nullptr || o->mutants))
 		return false;
 	if (o->renew && (o->arbiters > 1 || o->arbiters_any))
 		return false;
 	o->witness |= o->renew;
 	if (beside)
 		o->previous = previous_open();
-	for (int i = 0; i <= CLASS_PRIVATE && class != NULL; i++)
+	for (int i = 0; i <= CLASS_PRIVATE && class != nullptr; i++)
 		if (strcmp(class, runs_class[i]) == 0)
 			o->class = i;
-	return class == NULL || o->class >= 0;
+	return class == nullptr || o->class >= 0;
 }
 
 static int one_seed(const struct options *o)
 {
 	static struct result r;
 
-	if (runs_one(o, o->seed, o->verbose ? stdout : NULL, o->verbose, &r)) {
+	if (runs_one(o, o->seed, o->verbose ? stdout : nullptr, o->verbose, &r)) {
 		printf("seed %llu commit %s: passed, %llu events\n", (unsigned long long)o->seed,
 		       QARB_COMMIT, (unsigned long long)r.steps);
 		return 0;
@@ -154,21 +154,21 @@ int main(int argc, char **argv)
 	 * the run time. */
 	mallopt(M_TRIM_THRESHOLD, 1 << 30);
 	mallopt(M_MMAP_THRESHOLD, 32 << 20);
-	if (!parse(&o, argc, argv) || (o.only != NULL && (!o.seeded || o.reduce)))
+	if (!parse(&o, argc, argv) || (o.only != nullptr && (!o.seeded || o.reduce)))
 		return usage();
-	faulty = o.previous != NULL ? o.previous : &release_today;
-	if (o.mutant != NULL && !faulty->switch_off(o.mutant)) {
+	faulty = o.previous != nullptr ? o.previous : &release_today;
+	if (o.mutant != nullptr && !faulty->switch_off(o.mutant)) {
 		fprintf(stderr, "sim: this build has no mutant named %s\n", o.mutant);
 		return 2;
 	}
 	if (o.selftest)
 		return selftest_run();
-	if (o.story != NULL)
+	if (o.story != nullptr)
 		return story_run(o.story, o.golden, o.update, o.verbose);
 	if (o.reduce)
 		return reduce_run(&o);
 	if (o.seeded)
-		return o.only != NULL ? reduce_only(&o) : one_seed(&o);
+		return o.only != nullptr ? reduce_only(&o) : one_seed(&o);
 	if (o.mutants)
 		return mutants_run(&o) ? 0 : 1;
 	if (o.runs != 0)

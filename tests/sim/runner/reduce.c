@@ -89,7 +89,7 @@ static void print_fault(FILE *out, const struct world *w, const struct fault *f)
 		fprintf(out, " %u", f->node + 1);
 	if (op == OP_KILL)
 		fprintf(out, " %s", proc_name[f->param]);
-	else if (story_op[op].names != NULL)
+	else if (story_op[op].names != nullptr)
 		fprintf(out, " %s %u", story_op[op].names[f->param % 8], f->param / 8);
 	else if (story_op[op].number)
 		fprintf(out, " %u", f->param);
@@ -208,7 +208,7 @@ static void print_heal(FILE *out, const struct world *w)
 
 static void tell(struct tape *t, const struct world *w, const struct fault *f)
 {
-	if (f != NULL) {
+	if (f != nullptr) {
 		print_fault(t->out, w, f);
 		return;
 	}
@@ -241,17 +241,17 @@ static bool record(struct options *o, struct tape *t)
 
 	o->list = false;
 	o->tape = t;
-	passed = runs_one(o, o->seed, NULL, false, &result);
+	passed = runs_one(o, o->seed, nullptr, false, &result);
 	t->play = true;
 	t->left_out = calloc(t->numbers + 1, sizeof(*t->left_out));
-	CHECK(t->left_out != NULL);
+	CHECK(t->left_out != nullptr);
 	return passed;
 }
 
 static bool play(const struct options *o, FILE *out)
 {
 	memset(&result, 0, sizeof(result));
-	return runs_one(o, o->seed, out, out != NULL, &result);
+	return runs_one(o, o->seed, out, out != nullptr, &result);
 }
 
 /* The rule is what a message begins with: "S1", "L2", "V". */
@@ -311,12 +311,12 @@ static bool choose(const struct options *o, struct tape *t)
 int reduce_only(const struct options *options)
 {
 	struct options o = *options;
-	struct tape t = { 0 };
+	struct tape t = {};
 	int rc = 2;
 
 	(void)record(&o, &t);
 	if (choose(&o, &t)) {
-		rc = play(&o, o.verbose ? stdout : NULL) ? 0 : 1;
+		rc = play(&o, o.verbose ? stdout : nullptr) ? 0 : 1;
 		printf("%s%llu commit %s faults ", rc == 0 ? "seed " : "FAILED seed ",
 		       (unsigned long long)o.seed, QARB_COMMIT);
 		print_numbers(&t);
@@ -346,7 +346,7 @@ static bool without(struct search *s, const uint32_t *number, uint32_t count)
 	for (uint32_t i = 0; i < count; i++)
 		s->t->left_out[number[i]] = true;
 	s->tried++;
-	still = !play(s->o, NULL) && same_rule(result.why, s->rule);
+	still = !play(s->o, nullptr) && same_rule(result.why, s->rule);
 	for (uint32_t i = 0; i < count && !still; i++)
 		s->t->left_out[number[i]] = false;
 	return still;
@@ -359,7 +359,7 @@ static void search(struct search *s)
 	bool fewer = false;
 
 	number = calloc(count + 1, sizeof(*number));
-	CHECK(number != NULL);
+	CHECK(number != nullptr);
 	for (uint32_t i = 0; i < count; i++)
 		number[i] = i + 1;
 	while (count > 0) {
@@ -398,10 +398,11 @@ static void print_found(const struct search *s)
 	s->t->tell = tell;
 	s->t->out = stdout;
 	printf("# seed %llu commit %s%s%s, faults ", seed, QARB_COMMIT,
-	       s->o->mutant != NULL ? " mutant " : "", s->o->mutant != NULL ? s->o->mutant : "");
+	       s->o->mutant != nullptr ? " mutant " : "",
+	       s->o->mutant != nullptr ? s->o->mutant : "");
 	print_numbers(s->t);
 	printf("\n");
-	(void)play(s->o, NULL);
+	(void)play(s->o, nullptr);
 	printf("%llu end\n\n", (unsigned long long)(result.failed_at / 1000 + 1));
 	printf("reduced seed %llu commit %s from %u faults to %u, in %u schedules: %s\n", seed,
 	       QARB_COMMIT, s->t->numbers, left(s->t), s->tried, result.why);
@@ -414,7 +415,7 @@ static void print_found(const struct search *s)
 int reduce_run(const struct options *options)
 {
 	struct options o = *options;
-	struct tape t = { 0 };
+	struct tape t = {};
 	struct search s = { .o = &o, .t = &t };
 	int rc = 1;
 
@@ -425,7 +426,7 @@ int reduce_run(const struct options *options)
 		goto out;
 	}
 	memcpy(s.rule, result.why, sizeof(s.rule));
-	if (!without(&s, NULL, 0)) {
+	if (!without(&s, nullptr, 0)) {
 		printf("FAILED: seed %llu violates %.*s, and not with the list of its faults\n",
 		       (unsigned long long)o.seed, (int)strcspn(s.rule, ":"), s.rule);
 		goto out;

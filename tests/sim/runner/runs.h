@@ -24,8 +24,8 @@ struct options {
 	bool verbose, coverage, mutants, update, selftest, seeded, list, reduce, digest;
 	const char *mutant, *story, *golden, *stories;
 	const char *only;		/* only these faults of the seed, by number */
-	struct tape *tape;		/* of the schedules, or NULL */
-	const struct release *previous; /* that some nodes run, or NULL */
+	struct tape *tape;		/* of the schedules, or nullptr */
+	const struct release *previous; /* that some nodes run, or nullptr */
 };
 
 struct result {
@@ -45,7 +45,7 @@ struct result {
 extern const char *const runs_class[CLASS_PRIVATE + 1];
 double runs_seconds(void);
 /* Run one random schedule.
- * out: its trace, or NULL; res is added to.
+ * out: its trace, or nullptr; res is added to.
  * returns: whether no rule was violated. */
 bool runs_one(const struct options *o, uint64_t seed, FILE *out, bool verbose, struct result *res);
 /* Run many schedules, and print what happened in them.
@@ -69,7 +69,7 @@ bool mutants_run(const struct options *o);
 
 /* How a story writes an operation. */
 struct story_op {
-	const char *word; /* NULL: stories do not have it */
+	const char *word; /* nullptr: stories do not have it */
 	bool no_node;	  /* it does not happen to one node */
 	bool number;	  /* a number follows */
 	/* One of these names follows. It stands for param % 8, and the rest of param is in ms. */

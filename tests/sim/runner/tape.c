@@ -69,8 +69,8 @@ void tape_start(struct world *w)
 		alarm_at(w, f->at);
 		last = f->at;
 	}
-	if (t->tell != NULL)
-		t->tell(t, w, NULL);
+	if (t->tell != nullptr)
+		t->tell(t, w, nullptr);
 }
 
 void tape_free(struct tape *t)
@@ -127,8 +127,8 @@ void tape_phase(struct world *w)
 	} else if (w->plan.phase == PHASE_FINAL && t->final) {
 		w->frng.state = t->final_frng;
 	}
-	if (t->tell != NULL)
-		t->tell(t, w, NULL);
+	if (t->tell != nullptr)
+		t->tell(t, w, nullptr);
 }
 
 bool tape_fault(struct world *w, enum how how, enum op op, const struct node *n, uint32_t param,
@@ -136,7 +136,7 @@ bool tape_fault(struct world *w, enum how how, enum op op, const struct node *n,
 {
 	struct tape *t = w->tape;
 
-	if (follows(op, param) || t->now != NULL)
+	if (follows(op, param) || t->now != nullptr)
 		return true;
 	if (!t->play) {
 		note(w, how, op, n, param, arbiters);
@@ -156,7 +156,7 @@ void tape_done(const struct world *w)
 {
 	struct tape *t = w->tape;
 
-	if (t->tell != NULL && t->now != NULL)
+	if (t->tell != nullptr && t->now != nullptr)
 		t->tell(t, w, t->now);
-	t->now = NULL;
+	t->now = nullptr;
 }

@@ -36,7 +36,8 @@ struct tape {
 	/* To play it again: */
 	bool play;
 	bool *left_out; /* by number */
-	/* Called after each fault; and with f NULL when the phase w->plan.phase begins.  Or NULL.
+	/* Called after each fault; and with f nullptr when the phase w->plan.phase begins.  Or
+	 * nullptr.
 	 */
 	void (*tell)(struct tape *t, const struct world *w, const struct fault *f);
 	FILE *out;		 /* of tell */
@@ -44,7 +45,7 @@ struct tape {
 };
 
 /* These functions are marked cold, so that they do not slow down ordinary schedules. */
-#define TAPE_COLD __attribute__((cold))
+#define TAPE_COLD [[gnu::cold]]
 
 /* The schedule has been planned. Start to record w->tape, or to replay it. */
 TAPE_COLD void tape_start(struct world *w);

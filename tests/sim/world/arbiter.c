@@ -59,7 +59,7 @@ static void forget_saved(struct world *w, struct sim_arbiter *s)
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		for (uint32_t c = 0; c < 2; c++) {
 			blob_put(w, s->saved[i][c]);
-			s->saved[i][c] = NULL;
+			s->saved[i][c] = nullptr;
 		}
 	}
 }
@@ -69,7 +69,7 @@ void arbiter_replace(struct world *w, struct sim_arbiter *s, bool blank)
 	s->blank = blank;
 	s->replaced_at = w->now;
 	fill(w, s);
-	if (s->witness != NULL)
+	if (s->witness != nullptr)
 		storage_forget(w, s->witness);
 	if (blank)
 		return;
@@ -77,7 +77,7 @@ void arbiter_replace(struct world *w, struct sim_arbiter *s, bool blank)
 	s->uuid[UUID_SIZE - 2]++;
 	/* A backup of the old disk is none of the new one. */
 	forget_saved(w, s);
-	if (s->witness != NULL)
+	if (s->witness != nullptr)
 		witness_header(w, s);
 }
 
@@ -131,7 +131,7 @@ void arbiters_close(struct world *w)
 			blob_put(w, w->io.wr[i].blob);
 	for (uint32_t i = 0; i < w->nodes * w->arbiters * READS_EACH; i++)
 		read_close(w, &w->io.rd[i]);
-	while (w->io.blobs != NULL) {
+	while (w->io.blobs != nullptr) {
 		struct blob *b = w->io.blobs;
 
 		w->io.blobs = b->next;

@@ -13,17 +13,17 @@ struct blob *blob_new(struct world *w)
 {
 	struct blob *b = w->io.blobs;
 
-	if (b != NULL) {
+	if (b != nullptr) {
 		w->io.blobs = b->next;
 	} else {
 		b = malloc(sizeof(*b));
-		CHECK(b != NULL);
+		CHECK(b != nullptr);
 	}
 	b->refs = 1;
 	b->content = b->changes = 0;
 	b->whole = true;
 	b->encoded = false;
-	b->next = NULL;
+	b->next = nullptr;
 	return b;
 }
 
@@ -66,7 +66,7 @@ struct blob *blob_get(struct blob *b)
 
 void blob_put(struct world *w, struct blob *b)
 {
-	if (b == NULL || --b->refs > 0)
+	if (b == nullptr || --b->refs > 0)
 		return;
 	b->next = w->io.blobs;
 	w->io.blobs = b;

@@ -71,7 +71,7 @@ void config_reload(struct world *w, struct node *n, uint32_t longer)
 	print_reload(w, n, &c);
 	w->cover[COVER_SLOWER_BEATS] += c.interval_ms > now->interval_ms;
 	*now = c;
-	now->extras = (struct extras){ 0 }; /* the file has none */
+	now->extras = (struct extras){}; /* the file has none */
 	times_changed(w, n);
 }
 
@@ -148,7 +148,7 @@ void config_votes(struct world *w)
 
 struct nodelist config_nodelist(const struct world *w, const struct node *n)
 {
-	struct nodelist l = { 0 };
+	struct nodelist l = {};
 	uint32_t votes = 0;
 
 	for (uint32_t i = 0; i < w->nodes; i++) {

@@ -48,7 +48,7 @@ struct sim_arbiter {
 	bool blank;		      /* it has no header, so no daemon opens it */
 	bool damaged; /* slots became corrupt here, and the other arbiters must make up for it */
 	uint64_t replaced_at;	 /* by another disk, or by zeros; 0: never */
-	struct witness *witness; /* NULL: it is a disk */
+	struct witness *witness; /* nullptr: it is a disk */
 	/* for all nodes */
 	enum path path;
 	uint32_t path_event; /* counts the changes of path */
@@ -107,7 +107,7 @@ struct rd {
 	struct blob *seen[PEERS][2];
 	struct slotread progress;
 	/* The result stays until the entry is used again. */
-	struct blob *newer[PEERS]; /* of two whole copies; NULL: the codec wrote into slots */
+	struct blob *newer[PEERS]; /* of two whole copies; nullptr: the codec wrote into slots */
 	struct slot_read *slots;
 };
 

@@ -22,7 +22,7 @@ void disks_open(struct world *w)
 	struct renewals *r = &w->renewals;
 
 	r->disk = calloc(DISKS_MAX, sizeof(*r->disk));
-	CHECK(r->disk != NULL);
+	CHECK(r->disk != nullptr);
 	r->lives = r->saved_life = 1;
 	memcpy(r->disk[1].id.uuid, place(w)->uuid, UUID_SIZE);
 }
@@ -44,7 +44,7 @@ void disks_close(struct world *w)
 struct disk_id disks_present(const struct world *w)
 {
 	if (place(w)->witness->empty)
-		return (struct disk_id){ 0 };
+		return (struct disk_id){};
 	return w->renewals.disk[place(w)->life].id;
 }
 
@@ -140,7 +140,7 @@ static void bring_back(struct world *w, uint32_t life)
 	for (uint32_t i = 0; i < 2 * w->nodes; i++) {
 		blob_put(w, s->copy[i / 2][i % 2]);
 		s->copy[i / 2][i % 2] = d->copy[i / 2][i % 2];
-		d->copy[i / 2][i % 2] = NULL;
+		d->copy[i / 2][i % 2] = nullptr;
 	}
 	memcpy(s->witness->rest, d->rest, sizeof(d->rest));
 	w->proposals = d->proposals;
@@ -183,10 +183,10 @@ void disks_forget_memory(struct world *w)
 
 	if (r->on && is_in_memory(w))
 		bring_back(w, r->saved_life);
-	for (uint32_t i = 0; i < 2 * w->nodes && r->frozen[i / 2][i % 2] != NULL; i++) {
+	for (uint32_t i = 0; i < 2 * w->nodes && r->frozen[i / 2][i % 2] != nullptr; i++) {
 		blob_put(w, place(w)->copy[i / 2][i % 2]);
 		place(w)->copy[i / 2][i % 2] = r->frozen[i / 2][i % 2];
-		r->frozen[i / 2][i % 2] = NULL;
+		r->frozen[i / 2][i % 2] = nullptr;
 	}
 }
 

@@ -4,7 +4,7 @@
 
 void ender_start(struct world *w, struct node *n)
 {
-	n->ender = (struct ender){ 0 };
+	n->ender = (struct ender){};
 	if (w->policy.end_consensus)
 		queue_push(w, w->now + 100 * MS, EV_ENDER_STEP, n->index, n->vq.epoch, 0);
 }

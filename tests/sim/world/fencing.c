@@ -45,7 +45,7 @@ struct node *fencing_node(struct world *w, uint32_t id)
 	for (uint32_t i = 0; i < w->nodes; i++)
 		if (w->node[i].id == id)
 			return &w->node[i];
-	return NULL;
+	return nullptr;
 }
 
 /* The bridge of n reports that t was fenced at that time. */

@@ -41,7 +41,7 @@ struct dog {
 };
 
 /* fencing.c */
-struct node *fencing_node(struct world *w, uint32_t id); /* NULL: there is none */
+struct node *fencing_node(struct world *w, uint32_t id); /* nullptr: there is none */
 void fencing_policy(struct world *w);
 void fencing_start(struct world *w, struct node *n);
 void fencing_order(struct world *w, struct node *n, const struct action *a);

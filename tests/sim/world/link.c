@@ -85,7 +85,7 @@ static void send(struct world *w, struct worker *k, enum request_kind kind)
 		.session = l->session,
 		.life = l->life,
 		.start = l->start,
-		.blob = kind == REQUEST_WRITE ? l->wr->blob : NULL,
+		.blob = kind == REQUEST_WRITE ? l->wr->blob : nullptr,
 		.disk_life = kind == REQUEST_WRITE && !worker_replaced(w, k) ? l->wr->life : 0,
 		.back_us = lat - there,
 	};
@@ -107,7 +107,7 @@ static void send(struct world *w, struct worker *k, enum request_kind kind)
 static void ask(struct world *w, struct worker *k)
 {
 	attempt(w, k, LINK_ASK, reply_ms(w, k));
-	send(w, k, k->link.wr != NULL ? REQUEST_WRITE : REQUEST_READ);
+	send(w, k, k->link.wr != nullptr ? REQUEST_WRITE : REQUEST_READ);
 }
 
 static void connect_to(struct world *w, struct worker *k)
@@ -156,15 +156,16 @@ static struct wr *next_write(const struct worker *k)
 	for (uint32_t i = 0; i < WRITES_EACH && k->writes_open > 0; i++)
 		if (wr[i].state == WR_ACTIVE)
 			return &wr[i];
-	return NULL;
+	return nullptr;
 }
 
 static struct rd *next_read(const struct worker *k)
 {
-	struct rd *rd = k->rd, *first = NULL;
+	struct rd *rd = k->rd, *first = nullptr;
 
 	for (uint32_t i = 0; i < k->rd_top; i++)
-		if (rd[i].used && rd[i].parked && (first == NULL || rd[i].serial < first->serial))
+		if (rd[i].used && rd[i].parked &&
+		    (first == nullptr || rd[i].serial < first->serial))
 			first = &rd[i];
 	return first;
 }
@@ -176,10 +177,10 @@ void link_serve(struct world *w, struct worker *k)
 	if (l->step != LINK_IDLE || !worker_runs(k))
 		return;
 	l->wr = next_write(k);
-	l->rd = l->wr == NULL ? next_read(k) : NULL;
-	if (l->rd != NULL)
+	l->rd = l->wr == nullptr ? next_read(k) : nullptr;
+	if (l->rd != nullptr)
 		l->rd->parked = false;
-	if (l->wr == NULL && l->rd == NULL)
+	if (l->wr == nullptr && l->rd == nullptr)
 		return;
 	l->ahead_epoch = 0;
 	if (l->session != 0)
@@ -194,11 +195,11 @@ static void answer(struct world *w, struct worker *k, bool done)
 	struct wr *wr = l->wr;
 	struct rd *rd = l->rd;
 
-	l->wr = NULL;
-	l->rd = NULL;
+	l->wr = nullptr;
+	l->rd = nullptr;
 	l->step = LINK_IDLE;
 	l->attempt = 0;
-	if (wr != NULL) {
+	if (wr != nullptr) {
 		l->ahead_epoch = done ? wr->depoch : 0;
 		l->ahead_ms = wr->start_ms;
 		l->ahead_us = wr->start_us;
@@ -233,7 +234,7 @@ bool link_take_read(struct world *w, struct worker *k, struct rd *rd)
 		for (uint32_t c = 0; c < 2; c++) {
 			blob_put(w, rd->seen[i][c]);
 			rd->seen[i][c] = l->ahead[i][c];
-			l->ahead[i][c] = NULL;
+			l->ahead[i][c] = nullptr;
 		}
 	return true;
 }
@@ -274,7 +275,7 @@ static void heard_answer(struct world *w, struct worker *k, enum link_signal new
 
 static void heard(struct world *w, struct worker *k, enum link_signal news)
 {
-	if (news != NEWS_DONE && news != NEWS_CONNECTED && k->link.wr != NULL)
+	if (news != NEWS_DONE && news != NEWS_CONNECTED && k->link.wr != nullptr)
 		worker_unanswered(w, k->link.wr);
 	switch (k->link.step) {
 	case LINK_IDLE:
@@ -312,7 +313,7 @@ void link_event(struct world *w, const struct ev *e)
 	/* An answer that has arrived counts before the timeout. */
 	if (l->due == NEWS_NONE || l->due == NEWS_TIMEOUT)
 		l->due = news;
-	if (l->wr != NULL)
+	if (l->wr != nullptr)
 		worker_unanswered(w, l->wr);
 }
 
@@ -344,13 +345,13 @@ void link_drop(struct world *w, struct worker *k)
 	for (uint32_t i = 0; i < w->nodes; i++)
 		for (uint32_t c = 0; c < 2; c++) {
 			blob_put(w, l->ahead[i][c]);
-			l->ahead[i][c] = NULL;
+			l->ahead[i][c] = nullptr;
 		}
 	l->ahead_epoch = 0;
 	l->step = LINK_IDLE;
 	l->attempt = l->session = l->failures = l->silences = 0;
-	l->wr = NULL;
-	l->rd = NULL;
+	l->wr = nullptr;
+	l->rd = nullptr;
 	l->due = NEWS_NONE;
 }
 
@@ -364,7 +365,7 @@ bool link_opens(const struct world *w, const struct worker *k)
 {
 	const struct witness *x = witness_of(w, k);
 
-	return x == NULL || k->link.known ||
+	return x == nullptr || k->link.known ||
 	       (worker_path(w, k) == PATH_OK && x->up && !x->empty &&
 		witness_answers_at(w, x) == w->now);
 }

@@ -16,12 +16,12 @@ static uint32_t procs(const struct world *w)
 	return PROC_COUNT + w->arbiters - 1;
 }
 
-/* returns: NULL: p is not the process of an arbiter. */
+/* returns: nullptr: p is not the process of an arbiter. */
 static struct worker *worker_of(struct node *n, enum proc_id p)
 {
 	if (p == PROC_WORKER)
 		return &n->worker[0];
-	return p >= PROC_COUNT ? &n->worker[p - PROC_COUNT + 1] : NULL;
+	return p >= PROC_COUNT ? &n->worker[p - PROC_COUNT + 1] : nullptr;
 }
 
 bool proc_runs(const struct node *n, enum proc_id p)
@@ -62,7 +62,7 @@ static void end_process(struct world *w, struct node *n, enum proc_id p)
 
 	if (!n->proc[p].alive)
 		return;
-	if (k != NULL) {
+	if (k != nullptr) {
 		n->proc[p].stopped = false;
 		k->fresh = true;
 		worker_kill(w, k);
@@ -256,7 +256,7 @@ void proc_cont(struct world *w, struct node *n, enum proc_id p)
 		decider_continue(w, n);
 	else if (p == PROC_VOTER)
 		voter_continue(w, n);
-	else if (k != NULL)
+	else if (k != nullptr)
 		worker_run(w, k);
 	else if (p == PROC_SERVICE)
 		decider_flush_hello(w, n);
@@ -339,7 +339,7 @@ void proc_power(struct world *w, struct node *n, bool on)
 	n->voter.known.ring = -1;
 	n->voter.poll_marked = n->voter.orphan = n->voter.left = false;
 	n->voter.ipc_hang_until = n->decider.hello_lost_until = 0;
-	n->alone = (struct alone){ 0 };
+	n->alone = (struct alone){};
 	n->reverted = false;
 	vq_stop(w, n, false);
 }

@@ -3,7 +3,6 @@
 #ifndef QARB_SIM_RANDOM_H
 #define QARB_SIM_RANDOM_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct rng {

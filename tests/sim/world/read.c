@@ -26,7 +26,7 @@ static struct rd *rd_of(struct world *w, const struct ev *e)
 {
 	struct rd *rd = &w->io.rd[(uint32_t)e->arg & 0xffff];
 
-	return rd->used && rd->serial == (uint32_t)(e->arg >> 32) ? rd : NULL;
+	return rd->used && rd->serial == (uint32_t)(e->arg >> 32) ? rd : nullptr;
 }
 
 static void sample_copy(struct world *w, struct rd *rd, uint32_t i, uint32_t c)
@@ -69,7 +69,7 @@ void read_pass(struct world *w, struct rd *rd)
 		read_end(w, rd);
 		return;
 	}
-	if (witness_of(w, k) != NULL) {
+	if (witness_of(w, k) != nullptr) {
 		rd->parked = true;
 		link_serve(w, k);
 		return;
@@ -105,13 +105,13 @@ void read_pass(struct world *w, struct rd *rd)
 void read_submit(struct world *w, struct node *n, const struct action *a)
 {
 	struct worker *k = &n->worker[a->arbiter_index];
-	struct rd *rd = NULL;
+	struct rd *rd = nullptr;
 
 	/* Not the entry of the last one: the event of that read may still point into it. */
-	for (uint32_t i = 0; i < READS_EACH && rd == NULL; i++)
+	for (uint32_t i = 0; i < READS_EACH && rd == nullptr; i++)
 		if (i != k->rd_last && !k->rd[i].used)
 			rd = &k->rd[i];
-	CHECK(rd != NULL);
+	CHECK(rd != nullptr);
 	k->rd_last = (uint32_t)(rd - k->rd);
 	if (k->rd_top <= k->rd_last)
 		k->rd_top = k->rd_last + 1;
@@ -126,9 +126,9 @@ void read_submit(struct world *w, struct node *n, const struct action *a)
 	rd->start_us = w->now;
 	rd->start_ms = clock_local_ms(w, n);
 	memset(rd->seen, 0, sizeof(rd->seen[0]) * w->nodes);
-	if (rd->slots == NULL)
+	if (rd->slots == nullptr)
 		rd->slots = calloc(w->nodes, sizeof(*rd->slots));
-	CHECK(rd->slots != NULL);
+	CHECK(rd->slots != nullptr);
 	if (!worker_runs(k)) {
 		rd->queued = true;
 		return;
@@ -180,7 +180,7 @@ static void rd_decode(struct world *w, struct rd *rd, uint32_t i)
 	struct blob *a = rd->seen[i][0], *b = rd->seen[i][1];
 
 	blob_put(w, rd->newer[i]);
-	rd->newer[i] = NULL;
+	rd->newer[i] = nullptr;
 	if (!a->whole || !b->whole) {
 		struct disk_facts facts = { .map = w->header };
 
@@ -214,10 +214,10 @@ static void check_header(struct world *w, struct rd *rd)
 		const struct blob *b = rd->newer[i];
 		struct slot_read *r = &rd->slots[i];
 
-		if (b != NULL ? b->slot.node_id != 0 : r->rc != RC_OK || r->slot.node_id != 0)
+		if (b != nullptr ? b->slot.node_id != 0 : r->rc != RC_OK || r->slot.node_id != 0)
 			continue;
 		blob_put(w, rd->newer[i]);
-		rd->newer[i] = NULL;
+		rd->newer[i] = nullptr;
 		*r = (struct slot_read){ .rc = RC_BADMAGIC };
 		w->cover[COVER_EMPTIED_BLANK] = 1;
 	}
@@ -255,7 +255,7 @@ static void show(struct decider *d, const struct rd *rd, uint32_t i)
 	const struct blob *b = rd->newer[i];
 	struct slot_read *out = &d->shown[i];
 
-	if (b == NULL) {
+	if (b == nullptr) {
 		*out = rd->slots[i];
 		d->content[i] = 0;
 		return;
@@ -291,12 +291,12 @@ void read_event(struct world *w, const struct ev *e)
 {
 	struct rd *rd = rd_of(w, e);
 
-	if (rd != NULL && e->kind == EV_READ_SAMPLE) {
+	if (rd != nullptr && e->kind == EV_READ_SAMPLE) {
 		rd->samples_left--;
 		rd_sample(w, rd, e->epoch);
-	} else if (rd != NULL && rd->samples_left == 0) {
+	} else if (rd != nullptr && rd->samples_left == 0) {
 		read_end(w, rd);
-	} else if (rd != NULL) {
+	} else if (rd != nullptr) {
 		/* A sample at this very instant comes first. */
 		rd_push(w, rd, w->now, EV_READ_END, 0);
 	}

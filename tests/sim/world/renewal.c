@@ -166,7 +166,7 @@ static void send(struct world *w, const struct node *n, const struct renewal_mes
 			   (uint64_t)n->id << 32 | place);
 }
 
-/* in: message, from node_id; NULL if none has arrived. */
+/* in: message, from node_id; nullptr if none has arrived. */
 static void step_service(struct world *w, struct node *n, uint32_t node_id,
 			 const struct renewal_message *message)
 {
@@ -181,7 +181,7 @@ static void step_service(struct world *w, struct node *n, uint32_t node_id,
 					 .recorded = r->recorded.generation };
 	struct renewal_message out;
 
-	if (message == NULL) {
+	if (message == nullptr) {
 		if (renewal_ask(&r->poll, &f, &out))
 			send(w, n, &out);
 	} else if (!message->is_consent) {
@@ -223,7 +223,7 @@ void renewal_event(struct world *w, const struct ev *e)
 		return;
 	record(w, n);
 	if (n->renewal.sight.stance == RENEWAL_WANTS)
-		step_service(w, n, 0, NULL);
+		step_service(w, n, 0, nullptr);
 }
 
 /* ---- for the judges ---- */

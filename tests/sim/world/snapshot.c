@@ -15,7 +15,7 @@ void snapshot_take(struct world *w, struct node *n)
 {
 	struct snapshot *s = realloc(n->snapshot, sizeof(*s));
 
-	CHECK(s != NULL);
+	CHECK(s != nullptr);
 	TRACE(w, "node %u: snapshot", n->id);
 	if (!proc_runs(n, PROC_DECIDER) || n->decider.arb->round.open || n->voter.poll.active)
 		fail(w, "a snapshot needs a daemon that is idle: move its time");
@@ -56,7 +56,7 @@ void snapshot_revert(struct world *w, struct node *n)
 {
 	const struct snapshot *s = n->snapshot;
 
-	if (s == NULL) {
+	if (s == nullptr) {
 		fail(w, "node %u has no snapshot", n->id);
 		return;
 	}

@@ -38,7 +38,7 @@ static struct rest_times times_of(const struct sim_arbiter *s, uint32_t i)
 static void make_exact(struct world *w, struct resting *r)
 {
 	for (uint32_t c = 0; c < 2; c++)
-		set(w, &r->durable[c], NULL);
+		set(w, &r->durable[c], nullptr);
 	r->state = SAVED_EXACT;
 }
 
@@ -66,13 +66,13 @@ void storage_write(struct world *w, struct sim_arbiter *s, struct blob *b, bool 
 		TRACE(w, "node %u overwrites its raised block", b->slot.node_id);
 	if (heartbeat && r->state != SAVED_EXACT) {
 		w->cover[COVER_IN_MEMORY]++;
-		if (r->durable[b->copy] == NULL)
+		if (r->durable[b->copy] == nullptr)
 			r->durable[b->copy] = blob_get(*place);
 		set(w, place, blob_get(b));
 		r->state = SAVED_RESTING;
 		return;
 	}
-	set(w, &r->durable[b->copy], NULL);
+	set(w, &r->durable[b->copy], nullptr);
 	set(w, place, blob_get(b));
 	times = times_of(s, b->slot_index);
 	r->settle_ms = times.settle_ms;
@@ -86,7 +86,7 @@ static void lose_heartbeats(struct world *w, struct sim_arbiter *s, uint32_t i)
 	struct blob *last = blob_get(newest(s->copy[i]));
 
 	for (uint32_t c = 0; c < 2; c++)
-		if (r->durable[c] != NULL)
+		if (r->durable[c] != nullptr)
 			set(w, &s->copy[i][c], blob_get(r->durable[c]));
 	if (newest(s->copy[i])->changes != last->changes)
 		fail(w, "A2: the witness has lost a change of node %u", last->slot.node_id);
@@ -155,7 +155,7 @@ void storage_save(struct world *w, struct sim_arbiter *s)
 
 		settle_if_silent(w, s, i);
 		for (uint32_t c = 0; c < 2; c++)
-			if (r->durable[c] != NULL)
+			if (r->durable[c] != nullptr)
 				set(w, &s->saved[i][c], blob_get(r->durable[c]));
 		r->saved_resting = r->state != SAVED_EXACT;
 	}

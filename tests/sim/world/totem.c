@@ -25,7 +25,7 @@ const char *totem_ring_text(const struct world *w, int ring)
 
 struct members totem_members(const struct world *w, uint64_t mask)
 {
-	struct members m = { 0 };
+	struct members m = {};
 
 	for (uint32_t i = 0; i < w->nodes; i++)
 		if ((mask & slot_bit(i)) != 0)
@@ -92,15 +92,15 @@ static uint64_t detection(struct world *w, bool loss, bool announced)
 
 static void form_later(struct world *w, uint64_t mask, uint64_t at, bool again)
 {
-	struct form *f = NULL;
+	struct form *f = nullptr;
 
 	for (uint32_t i = 0; i < FORMS; i++) {
 		if (w->net.form[i].used && w->net.form[i].mask == mask)
 			return;
-		if (!w->net.form[i].used && f == NULL)
+		if (!w->net.form[i].used && f == nullptr)
 			f = &w->net.form[i];
 	}
-	CHECK(f != NULL);
+	CHECK(f != nullptr);
 	f->used = true;
 	f->mask = mask;
 	f->again = again;

@@ -8,7 +8,7 @@ void upgrade_open(struct world *w)
 	struct rng *r = &w->upgrade_rng;
 	uint64_t first, count;
 
-	if (w->previous == NULL || w->nodes == 1)
+	if (w->previous == nullptr || w->nodes == 1)
 		return;
 	r->state = w->seed ^ 0xbe51de;
 	first = rng_below(r, w->nodes);

@@ -11,7 +11,7 @@
 static void wr_free(struct world *w, struct wr *wr)
 {
 	blob_put(w, wr->blob);
-	wr->blob = NULL;
+	wr->blob = nullptr;
 	wr->state = WR_FREE;
 	wr->serial = 0;
 	wr->worker->writes_open--;
@@ -38,7 +38,7 @@ static struct wr *wr_of(struct world *w, const struct ev *e)
 {
 	struct wr *wr = &w->io.wr[(uint32_t)e->arg];
 
-	return wr->state != WR_FREE && wr->serial == (uint32_t)(e->arg >> 32) ? wr : NULL;
+	return wr->state != WR_FREE && wr->serial == (uint32_t)(e->arg >> 32) ? wr : nullptr;
 }
 
 static void wr_push(struct world *w, const struct wr *wr, uint64_t at, enum ev_kind kind)
@@ -162,7 +162,7 @@ static void wr_start(struct world *w, struct wr *wr)
 	wr->start_ms = clock_local_ms(w, k->node);
 	/* The outcome of a write is unknown after half of hold_ms. */
 	wr->unknown_at = clock_global_us(k->node, wr->start_ms + w->policy.hold_ms / 2);
-	if (witness_of(w, k) != NULL) {
+	if (witness_of(w, k) != nullptr) {
 		wr->land_at = NEVER;
 		link_serve(w, k);
 		return;
@@ -207,7 +207,7 @@ void worker_write(struct world *w, struct node *n, const struct action *a, const
 {
 	struct worker *k = &n->worker[a->arbiter_index];
 	struct blob *b = blob_new(w);
-	struct wr *wr = NULL;
+	struct wr *wr = nullptr;
 
 	b->slot = *s;
 	b->number = ++w->io.submitted;
@@ -218,10 +218,10 @@ void worker_write(struct world *w, struct node *n, const struct action *a, const
 	b->slot_index = a->u.write.slot_index;
 	b->copy = a->u.write.copy;
 	check_submit(w, n, a, b);
-	for (uint32_t i = 0; i < WRITES_EACH && wr == NULL; i++)
+	for (uint32_t i = 0; i < WRITES_EACH && wr == nullptr; i++)
 		if (k->wr[i].state == WR_FREE)
 			wr = &k->wr[i];
-	CHECK(wr != NULL);
+	CHECK(wr != nullptr);
 	memset(wr, 0, sizeof(*wr));
 	wr->serial = ++w->serial;
 	wr->worker = k;
@@ -408,7 +408,7 @@ void worker_kill(struct world *w, struct worker *k)
 
 	if (!k->proc->alive)
 		return;
-	if (witness_of(w, k) != NULL) {
+	if (witness_of(w, k) != nullptr) {
 		witness_closed(w, k);
 		let_go(w, k);
 	}
@@ -445,7 +445,7 @@ void worker_run(struct world *w, struct worker *k)
 	bool fresh = k->fresh;
 
 	k->fresh = false;
-	if (witness_of(w, k) != NULL && fresh)
+	if (witness_of(w, k) != nullptr && fresh)
 		drop_orphans(w, k);
 	for (uint32_t i = 0; i < WRITES_EACH; i++) {
 		struct wr *wr = &k->wr[i];
@@ -473,7 +473,7 @@ void worker_run(struct world *w, struct worker *k)
 		}
 	}
 	worker_release_held(w, k);
-	if (witness_of(w, k) != NULL)
+	if (witness_of(w, k) != nullptr)
 		link_continue(w, k);
 }
 
@@ -491,7 +491,7 @@ void worker_power_lost(struct world *w, struct worker *k)
 		/* At the end of a schedule no write lands that hung for long, because it would
 		 * renew the takeover time. */
 		if (wr->state == WR_POLL_HELD || wr->state == WR_QUEUED || wr->settled ||
-		    witness_of(w, k) != NULL || fate == 0 || (w->plan.calm && k->lost)) {
+		    witness_of(w, k) != nullptr || fate == 0 || (w->plan.calm && k->lost)) {
 			wr->settled = true;
 			wr_free(w, wr);
 			continue;
@@ -555,7 +555,7 @@ static void resume(struct world *w, struct worker *k)
 
 void worker_path_ok(struct world *w, struct worker *k)
 {
-	if (witness_of(w, k) == NULL)
+	if (witness_of(w, k) == nullptr)
 		resume(w, k);
 	decider_try_open(w, k);
 }
@@ -569,7 +569,7 @@ void worker_event(struct world *w, const struct ev *e)
 		return;
 	}
 	wr = wr_of(w, e);
-	if (wr == NULL)
+	if (wr == nullptr)
 		return;
 	if (e->kind == EV_WRITE_LAND) {
 		wr_land(w, wr);

@@ -13,7 +13,7 @@
  * for the tests which show that they can fail. */
 static inline bool invariants_apply(void)
 {
-	return !MUTANT_SELECTED || getenv("QARB_CHECK_MUTANTS") != NULL;
+	return !MUTANT_SELECTED || getenv("QARB_CHECK_MUTANTS") != nullptr;
 }
 
 /* A decree is for the present ring, and runs out if the decider hangs or it is not needed. */

@@ -6,19 +6,21 @@
 
 /* Bounds of the section that MUTANT() fills; the linker provides them. Weak, because a program
  * may be linked without any faulty code. */
-extern const char __start_qarb_mutants[] __attribute__((weak, visibility("hidden")));
-extern const char __stop_qarb_mutants[] __attribute__((weak, visibility("hidden")));
+[[gnu::weak, gnu::visibility("hidden")]]
+extern const char __start_qarb_mutants[];
+[[gnu::weak, gnu::visibility("hidden")]]
+extern const char __stop_qarb_mutants[];
 
 const char *mutant_selected;
 
-/* returns: the end of name in a comma-separated list, or NULL if the list begins differently. */
+/* returns: the end of name in a comma-separated list, or nullptr if the list begins differently. */
 static const char *skip_name(const char *list, const char *name)
 {
 	while (*name && *list == *name) {
 		list++;
 		name++;
 	}
-	return *name == '\0' && (*list == '\0' || *list == ',') ? list : NULL;
+	return *name == '\0' && (*list == '\0' || *list == ',') ? list : nullptr;
 }
 
 bool mutant_is(const char *name)
@@ -30,7 +32,7 @@ bool mutant_is(const char *name)
 			return true;
 		while (*p && *p != ',')
 			p++;
-		p = *p ? p + 1 : NULL;
+		p = *p ? p + 1 : nullptr;
 	}
 	return false;
 }
@@ -46,21 +48,21 @@ const char *mutant_next(const char *name)
 	/* The linker pads between the strings. */
 	while (p < __stop_qarb_mutants && !*p)
 		p++;
-	return p < __stop_qarb_mutants ? p : NULL;
+	return p < __stop_qarb_mutants ? p : nullptr;
 }
 
 bool mutant_select(const char *names)
 {
 	const char *known, *end = names;
 
-	mutant_selected = NULL;
+	mutant_selected = nullptr;
 	if (!names)
 		return true;
 	do {
 		const char *name = end;
 
-		end = NULL;
-		for (known = mutant_next(NULL); known && !end; known = mutant_next(known))
+		end = nullptr;
+		for (known = mutant_next(nullptr); known && !end; known = mutant_next(known))
 			end = skip_name(name, known);
 	} while (end && *end++ == ',');
 	if (!end)

@@ -81,7 +81,7 @@ void without_all_pending(struct agreed_state *v, const struct contender *success
 
 bool without_ring(const struct arb *a, const struct agreed_state *v)
 {
-	return v != NULL && (v->grant.set & slot_bit(a->own_slot)) != 0;
+	return v != nullptr && (v->grant.set & slot_bit(a->own_slot)) != 0;
 }
 
 uint32_t without_lease_ms(void)

@@ -34,9 +34,9 @@ enum {
 	HEAD_AT_SUM = 4092,
 };
 
-_Static_assert(NODES_MAX < 64 || HEAD_AT_TAIL == 480,
-	       "the worst case is what doc/internals/disk-format.md says");
-_Static_assert(HEAD_AT_TAIL <= HEAD_AT_SUM, "the header does not fit its block");
-_Static_assert((int)HEAD_AT_UUID == HEADWIRE_AT_UUID, "the offset that the witness uses");
+static_assert(NODES_MAX < 64 || HEAD_AT_TAIL == 480,
+	      "the worst case is what doc/internals/disk-format.md says");
+static_assert(HEAD_AT_TAIL <= HEAD_AT_SUM, "the header does not fit its block");
+static_assert((int)HEAD_AT_UUID == HEADWIRE_AT_UUID, "the offset that the witness uses");
 
 #endif

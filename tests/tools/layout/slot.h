@@ -73,12 +73,12 @@ enum {
 	AT_SUM = 4092,
 };
 
-_Static_assert(NODES_MAX < 64 || AT_TAIL == 2024,
-	       "the worst case is what doc/internals/disk-format.md says");
-_Static_assert(AT_TAIL <= AT_SUM, "the worst case of a slot does not fit its block");
-_Static_assert(UUID_SIZE == AT_NODE - AT_UUID, "the disk's UUID has 16 bytes");
-_Static_assert((int)AT_SEQUENCE == SLOTWIRE_AT_SEQUENCE && (int)AT_SUM == SLOTWIRE_AT_SUM &&
-		       (int)AT_TAIL <= SLOTWIRE_AT_TAIL,
-	       "the offsets that programs use");
+static_assert(NODES_MAX < 64 || AT_TAIL == 2024,
+	      "the worst case is what doc/internals/disk-format.md says");
+static_assert(AT_TAIL <= AT_SUM, "the worst case of a slot does not fit its block");
+static_assert(UUID_SIZE == AT_NODE - AT_UUID, "the disk's UUID has 16 bytes");
+static_assert((int)AT_SEQUENCE == SLOTWIRE_AT_SEQUENCE && (int)AT_SUM == SLOTWIRE_AT_SUM &&
+		      (int)AT_TAIL <= SLOTWIRE_AT_TAIL,
+	      "the offsets that programs use");
 
 #endif
