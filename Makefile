@@ -10,7 +10,7 @@
 # New source files and tests are found by their names and need no entry.
 
 # Programs, manual pages and packages take the version from here.
-VERSION := 1.1.0
+VERSION := 1.2.0
 # `--version` also prints the commit, because many commits have the same version.
 COMMIT  := $(shell packaging/commit)
 

@@ -59,7 +59,7 @@ static inline int mock_remote(const char *const argv[], int input_fd, char **out
 	if (strcmp(argv[0], "cat") == 0)
 		return mock_answer(output, "lab@1:" MOCK_SECRET "\n", 0);
 	if (strcmp(argv[1], "--version") == 0)
-		return mock_answer(output, "qarbctl 1.0.0\n", 0);
+		return mock_answer(output, "qarbctl 1.1.0\n", 0);
 	if (mock->older_release && mock_count(argv + 1) != 4)
 		return mock_answer(output,
 				   "qarbctl: step is only for qarbctl of the same release\n",

@@ -16,9 +16,9 @@
 #include "qarbd/service/service.h"
 #include "wire/evictwire.h"
 
-#define RECORDED "tests/golden/messages/1.0.0/"
+#define RECORDED "tests/golden/messages/1.1.0/"
 
-enum { RECORDED_IPC_VERSION = 14, SENDER_ID = 3 };
+enum { RECORDED_IPC_VERSION = 15, SENDER_ID = 3 };
 
 static uint8_t recorded[IPCWIRE_RESPONSE_SIZE];
 static size_t recorded_size;
@@ -296,6 +296,8 @@ static void hello_of_a_pair(void **)
 		.fit = true,
 		.votes = true,
 		.asks = true,
+		.sbd_covers = true,
+		.lease_is_short = true,
 	};
 
 	assert_int_equal(cpg_messages_send_pair(&hello), RC_OK);

@@ -1,14 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# For the scenarios confined-*: a pair without Pacemaker, which begins with the packages of 1.0.0.
+# For the scenarios confined-*: a pair without Pacemaker, installed from the packages.
 
-[ -d "${lab:?}/trees/1.0.0" ] || skip "release 1.0.0 is not in the history of this repository"
 . "${here:?}/lab/nodes.sh"
 
 install_qarb() {
 	local packages='./qarb_*.deb ./qarb-pacemaker_*.deb'
 	[[ $1 == node* ]] || packages='./qarb-witness_*.deb'
-	on "$1" sh -c "cd ~/1.0.0 && dpkg --install $packages"
+	on "$1" sh -c "cd ~/packages && dpkg --install $packages"
 }
 
 # workers_are NODE USERS: in alphabetical order.
@@ -23,18 +22,8 @@ is_filtered() {
 	done
 }
 
-has_no_dropin() {
-	! on "$1" systemctl show -p DropInPaths corosync | grep qarbd &&
-		on "$1" test ! -e /var/lib/qarb/left-out -a ! -e /run/qarb/resume
-}
-
-# upgrade NODE USERS: the new unit restarts the old daemon.
-upgrade() {
-	step "$1 has the files of the old drop-in" on "$1" touch /var/lib/qarb/left-out /run/qarb/resume
-	step "it gets today's packages" told on "$1" sh -c 'cd ~/packages && dpkg --install ./qarb_*.deb ./qarb-pacemaker_*.deb'
-	step "the drop-in and its files are gone" has_no_dropin "$1"
-	step "qarbd restarts" on "$1" systemctl restart qarbd
-	step "both nodes have the vote" within 90 both votes
+# is_confined NODE USERS
+is_confined() {
 	step "the workers run as: $2" workers_are "$@"
 	step "no child can start a program" is_filtered "$1"
 	step "no step was left out" not logged "$1" qarbd 'not fully confined'

@@ -101,7 +101,7 @@ upgrade_cluster() {
 	step "a new record of quorum begins" both forget_quorum
 	[[ $1 != witness:* ]] || upgrade_witness
 	upgrade_node "$first"
-	step "the releases vote together for longer than 1.0.0 waits with an eviction" throughout 25 both votes
+	step "the releases vote together" throughout 25 both votes
 	steady
 	# Each release takes over once from the other.
 	fails_over

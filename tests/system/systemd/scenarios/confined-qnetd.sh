@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# After an upgrade from 1.0.0, the worker for a qnetd with TLS is not root, and takes new certificates. Its user may be missing.
-# Needs: own-cluster packages release-1.0.0
+# The worker for a qnetd with TLS is not root, and takes new certificates. Its user may be missing.
+# Needs: own-cluster packages
 
 # shellcheck source=../lab/confined.sh
 . "${here:?}/lab/confined.sh"
@@ -20,10 +20,9 @@ step "the qnetd and the nodes get certificates" new_certificates
 step "corosync-qdevice starts" both on systemctl enable --now corosync-qdevice
 step "it votes" within 90 both qnetd_votes
 step "qarbd takes over" change setup
-step "its worker is root" both workers_are root
 watch_quorum node1 node2
-upgrade node1 qarbd
-upgrade node2 qarbd
+is_confined node1 qarbd
+is_confined node2 qarbd
 
 pids=$(worker_pids)
 step "the authority and all certificates are replaced" new_certificates

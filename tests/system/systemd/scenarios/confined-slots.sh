@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# After an upgrade from 1.0.0, only the worker for a disk is root. Those for a witness and a bucket take new keys.
-# Needs: own-cluster packages release-1.0.0 minio
+# Only the worker for a disk is root. Those for a witness and a bucket take new keys.
+# Needs: own-cluster packages minio
 
 [ -d "${lab:?}/trees/minio" ] || skip "it needs a store: tests/cts/bucket/install minio"
 # shellcheck source=../lab/confined.sh
@@ -39,10 +39,9 @@ step "they trust the store's certificate" start_proxy
 step "the store has a bucket" start_store the-first-secret
 step "the cluster gets three arbiters" \
 	change setup /dev/disk/by-id/san1 witness:arbiter.example.org "s3://quorum/lab?endpoint=https://$store:9000"
-step "their workers are root" both workers_are 'root root root'
 watch_quorum node1 node2
-upgrade node1 'qarbd qarbd root'
-upgrade node2 'qarbd qarbd root'
+is_confined node1 'qarbd qarbd root'
+is_confined node2 'qarbd qarbd root'
 step "all arbiters are in use" within 90 both uses_all
 
 pids=$(worker_pids)

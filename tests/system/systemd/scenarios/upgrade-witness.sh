@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# A running cluster with a witness and the packages of 1.0.0 is upgraded by upgrading.md.
-# Needs: own-cluster packages release-1.0.0
+# A running cluster with a witness and the packages of 1.1.0 is upgraded by upgrading.md.
+# Needs: own-cluster packages release-1.1.0
 
-release=1.0.0
+release=1.1.0
 # shellcheck source=../lab/upgrade.sh
 . "${here:?}/lab/upgrade.sh"
 

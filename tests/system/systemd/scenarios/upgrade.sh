@@ -19,7 +19,7 @@ has_own_tool() {
 		on "$1" systemctl show -p SubState corosync-qdevice | grep running
 }
 
-# change TREE MACHINE...: the releases run together for longer than 1.0.0 waits with an eviction.
+# change TREE MACHINE...
 change() {
 	local machine
 	for machine in "${@:2}"; do
