@@ -23,7 +23,7 @@ int own_problems_main(int, char **)
 			if (h->problems[i]->id == own_problems[k])
 				(void)printf("problem %s %s\n", problem_types[own_problems[k]].code,
 					     h->problems[i]->text);
-	/* As a problem, this advice would put the cluster at risk on a node of release 1.0.0. */
+	/* As a problem, this advice would put the cluster at risk on the node that asks. */
 	if (h->this_node != nullptr && h->this_node->pauses != nullptr)
 		(void)printf("paused %s\n", h->this_node->pauses);
 	return COMMAND_DONE;

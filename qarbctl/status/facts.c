@@ -394,8 +394,6 @@ const struct facts *facts_collect(const struct ipc_status *s)
 
 	facts.count = 0;
 	check_corosync(&w);
-	if (s->arb.bound_to != 0)
-		ADD(&w, BOUND, 0, status_node_called(s, s->arb.bound_to));
 	check_settings(&w);
 	check_pace(&w);
 	check_fitness(&w);

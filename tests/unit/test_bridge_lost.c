@@ -70,7 +70,7 @@ static void a_live_target_gets_time_for_its_poison(void **)
 	(void)asks("beta");
 }
 
-static void an_older_qarbd_hears_of_no_lost_node_that_fencing_would_leave_running(void **)
+static void qarbd_hears_of_no_lost_node_that_fencing_would_leave_running(void **)
 {
 	bridge.cib.inquorate_dc_id = 2;
 	answer.node[BETA].silent = true;
@@ -86,9 +86,8 @@ int main(void)
 		cmocka_unit_test_setup(a_silent_dc_is_lost_if_it_lacks_the_quorum_that_it_needs,
 				       setup),
 		cmocka_unit_test_setup(a_live_target_gets_time_for_its_poison, setup),
-		cmocka_unit_test_setup(
-			an_older_qarbd_hears_of_no_lost_node_that_fencing_would_leave_running,
-			setup),
+		cmocka_unit_test_setup(qarbd_hears_of_no_lost_node_that_fencing_would_leave_running,
+				       setup),
 	};
 
 	return cmocka_run_group_tests(tests, nullptr, nullptr);

@@ -45,7 +45,6 @@ static uint32_t boot(void)
 	return atomic_load(&m.sbd_pact);
 }
 
-/* Release 1.0.0 writes "current". */
 static void other_words_are_no_pact_and_stay(void **)
 {
 	static const char *const words[] = { "current", "", "older", "sbd?" };

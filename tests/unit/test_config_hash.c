@@ -94,7 +94,7 @@ static void every_key_is_hashed_or_listed_as_local(void **)
 	}
 }
 
-/* Otherwise the nodes report each other during an upgrade. 1.0.0 has the same numbers. */
+/* Otherwise the nodes report each other during an upgrade. 1.1.0 has the same numbers. */
 static void at_the_defaults_the_hash_is_that_of_earlier_releases(void **)
 {
 	set(QARB "outage_ms", "30000");

@@ -169,7 +169,7 @@ static void the_mark_that_release_0_5_0_wrote_is_read(void **)
 		assert_int_equal(slotwire_choose(copies, header.facts.uuid, i, &out, &fingerprint),
 				 RC_OK);
 		assert_int_equal(out.slot.node_id, i + 1);
-		assert_int_equal(slot_is_marked(&out.slot), out.slot.node_id == 1);
+		assert_int_equal(out.slot.hints & 0x400, out.slot.node_id == 1 ? 0x400 : 0);
 	}
 	assert_int_equal(fclose(disk), 0);
 }

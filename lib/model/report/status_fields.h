@@ -109,7 +109,7 @@
 	X(MEMBER, 23, 10, uint64_t, leave_until_ms) /* when a hand-over gives up; 0: none */ \
 	X(MEMBER, 24, 10, uint32_t, slowest_round_ms) /* slow_round_ms of the slowest awaited node */ \
 	X(MEMBER, 25, 11, bool, tenure) /* unused; it keeps its place in the message */ \
-	X(MEMBER, 26, 11, uint32_t, bound_to) /* a holder with the mark of release 0.5.0 */ \
+	X(MEMBER, 26, 11, uint32_t, bound_to) /* unused; it keeps its place in the message */ \
 	X(MEMBER, 27, 11, bool, pledging) /* unused; it keeps its place in the message */ \
 	X(MEMBER, 30, 15, uint32_t, last_primary) /* see cold_note_primary(); 0: none */ \
 	X(NESTED, 5, 5, struct view view, walk_view(l, &r->view)) \

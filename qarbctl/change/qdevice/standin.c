@@ -8,7 +8,6 @@
  *   update            is for an installation or upgrade: a running unit becomes the stand-in
  *   leave             is for the removal of qarb: the unit runs corosync-qdevice again
  *   dropin-gone       is for the removal of qarb-qdevice: the same, unless only qarbd can serve
- *   end-alone         is the process of the unit qarb-alone
  *
  * The messages go to standard output, because the original unit discards standard error.
  */

@@ -283,10 +283,7 @@ void detect_nodes(struct health *h)
 		if (id != PROBLEM_NONE && status_has_corosync(h->s))
 			raise_for_node(h, n, id);
 	}
-	if (a->bound_to != 0)
-		PROBLEM_RAISE(h, COLD_START, .nodes = h->missing,
-			      .what = "a node has release 0.5.0 and may serve alone: upgrade it");
-	else if (a->reason == REASON_COLD_START)
+	if (a->reason == REASON_COLD_START)
 		raise_cold_start(h);
 	else if (has_quorum_without_some(h) && boot_wait_reason() != nullptr)
 		PROBLEM_RAISE(h, COLD_START, .nodes = h->missing, .what = boot_wait_reason());

@@ -16,10 +16,11 @@
 #include "rules/timing.h"
 #include "sys/smallfile.h"
 
+/* A file in the state directory. */
+#define CMAP_PAIR_PEER_FILE "peer"
+
 enum { SYNC_LEAST_MS = 750 }; /* below the shortest timeout of a watchdog */
 
-/* Release 1.0.0 writes the first word. After a downgrade, any other word makes it wait in full, and
- * it replaces that word, so no pact outlasts the downgrade. */
 static const char *const cmap_pair_pact_words[] = {
 	[SBD_PACT_NONE] = "current",
 	[SBD_PACT_BOUND] = "sbd-bound",

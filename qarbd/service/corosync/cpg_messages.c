@@ -85,13 +85,9 @@ static void walk_pair(struct codec *l, struct pair_hello *h)
 	codec_bool(l, &h->connected);
 	codec_bool(l, &h->votes);
 	codec_bool(l, &h->goodbye);
-	if (!hello_is_older(h))
-		codec_bool(l, &h->asks);
-	/* The hello of release 1.0.0 ends here. */
-	if (!l->reading || !codec_done(l)) {
-		codec_bool(l, &h->sbd_covers);
-		codec_bool(l, &h->lease_is_short);
-	}
+	codec_bool(l, &h->asks);
+	codec_bool(l, &h->sbd_covers);
+	codec_bool(l, &h->lease_is_short);
 	l->failed |= magic != PAIR_HELLO_MAGIC;
 }
 

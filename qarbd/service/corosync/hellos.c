@@ -43,19 +43,10 @@ static void take_decree(uint32_t node_id, const struct decree_notice *n, void *u
 
 static void take_pair_hello(const struct pair_heard *heard, void *user)
 {
-	static bool was_older;
 	struct exchange *x = user;
-	bool is_older = hello_is_older(&heard->hello);
 
 	if (policy_has_slots(&x->config->policy))
 		return;
-	/* The decider refuses such a peer. The file keeps the next start from forgetting it. */
-	if (heard->hello.node_id != x->config->own_node_id && is_older != was_older) {
-		was_older = is_older;
-		(void)statefile_write(STATE_DIR, "peer", is_older ? "older" : "current");
-		if (is_older)
-			log_err("no vote: upgrade the other node from 0.4.0 to 1.0.0");
-	}
 	queue_put(&x->m->pair_hellos.queue, heard, sizeof(*heard));
 	shm_wake(x->m, PROC_DECIDER);
 }

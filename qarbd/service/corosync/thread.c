@@ -283,22 +283,6 @@ static bool cluster_waits_for_qdevice(struct cluster *c)
 	return true;
 }
 
-/* Such a file says that the other node may vote by rules that this release no longer has. */
-static bool cluster_waits_for_upgrade(struct cluster *c)
-{
-	char word[NAME_SIZE];
-	bool is_older = statefile_read(STATE_DIR, CMAP_PAIR_PEER_FILE, word, sizeof(word)) ==
-				RC_OK &&
-			strcmp(word, "older") == 0;
-
-	if (policy_has_slots(&c->next.policy) ? access(STATE_DIR "/pledge", F_OK) != 0 : !is_older)
-		return false;
-	if (atomic_exchange(&c->m->waits_for, SHM_WAIT_UPGRADE) != SHM_WAIT_UPGRADE)
-		log_err(SHM_WAIT_UPGRADE_TEXT);
-	c->read_ms = clock_now_ms() + CLUSTER_RETRY_MS;
-	return true;
-}
-
 static enum ipc_wait_for_all cluster_wait_for_all(const struct cluster *c)
 {
 	const char *waits = config_find(&c->items, CMAP_CONFIG_WAIT_FOR_ALL);
@@ -374,7 +358,7 @@ static bool cluster_resume(struct cluster *c, struct extras extras, bool partial
 	    !kept_config_load(KEPT_CONFIG_PATH, &c->items, &kept))
 		return false;
 	c->next = kept;
-	if (cluster_waits_for_qdevice(c) || cluster_waits_for_upgrade(c))
+	if (cluster_waits_for_qdevice(c))
 		return true;
 	if (!policy_has_slots(&kept.policy))
 		cluster_prepare_pair(c);
@@ -436,7 +420,7 @@ static void cluster_take_config(struct cluster *c)
 		cluster_refuse(c, running);
 		return;
 	}
-	if (!running && (cluster_waits_for_qdevice(c) || cluster_waits_for_upgrade(c)))
+	if (!running && cluster_waits_for_qdevice(c))
 		return;
 	if (!policy_has_slots(&c->next.policy))
 		cluster_prepare_pair(c);

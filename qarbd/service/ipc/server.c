@@ -121,7 +121,6 @@ static void ipc_server_send_status(qb_ipcs_connection_t *c, enum ipc_type type, 
 		[SHM_WAIT_QDEVICE] =
 			("waiting: corosync-qdevice runs on this node; 'qarbctl setup' lets "
 			 "qarbd take over"),
-		[SHM_WAIT_UPGRADE] = (SHM_WAIT_UPGRADE_TEXT),
 	};
 	struct ipc_response r = { .type = type };
 	struct config config;
