@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cib/weight.h"
 
+#include <stdckdint.h>
+
 #include "base/util.h"
 #include "cib/scheduler/score.h"
 #include "model/weight.h"
@@ -112,7 +114,7 @@ static bool cibweight_is_irreplaceable(const struct cibservices_cluster *c, cons
 
 static void cibweight_add_weight(struct cibweight_load *load, int weight)
 {
-	if (__builtin_add_overflow(load->weight, weight, &load->weight))
+	if (ckd_add(&load->weight, load->weight, weight))
 		load->weight = UINT32_MAX;
 }
 

@@ -7,6 +7,7 @@
 #include "qarbd/service/ipc/server.h"
 #include "rules/weight.h"
 
+#include <stdckdint.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -57,7 +58,7 @@ static void ipc_weight_list_found(const struct shm *m, struct ipc_weights *w)
 	if (LATEST_GET(&m->config, &config) == 0 || !config.policy.workload_auto ||
 	    LATEST_GET(&m->bridge, &bridge) == 0)
 		return;
-	if (__builtin_add_overflow(w->sum, bridge.facts.weight, &w->sum))
+	if (ckd_add(&w->sum, w->sum, bridge.facts.weight))
 		w->sum = UINT32_MAX;
 	if (w->count < WEIGHTS_MAX)
 		w->weight[w->count++] = (struct ipc_weight){ "workload: auto", bridge.facts.weight,
