@@ -34,6 +34,26 @@ bool smallfile_read_line(const char *path, char *line, size_t size)
 	return good;
 }
 
+bool smallfile_flush_name(int dir, const char *name)
+{
+	const char *slash = strrchr(name, '/');
+	int length = slash != nullptr ? (int)(slash + 1 - name) : 0;
+	char parent[PATH_MAX];
+	bool good;
+	int error;
+	int fd;
+
+	(void)snprintf(parent, sizeof(parent), "%.*s.", length, name);
+	fd = openat(dir, parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (fd < 0)
+		return false;
+	good = fsync(fd) == 0;
+	error = errno;
+	(void)close(fd);
+	errno = error;
+	return good;
+}
+
 /* Some filesystems refuse every chown(2). in: like, nullptr for any owner. */
 static bool smallfile_own(int fd, const struct stat *like)
 {

@@ -16,6 +16,10 @@ ssize_t smallfile_read(int dir, const char *name, int flags, void *data, size_t 
  * returns: false, with an empty line, if the file is empty or unreadable or the line too long. */
 bool smallfile_read_line(const char *path, char *line, size_t size);
 
+/* Flush the directory that holds a file, so that the file's name survives a power cut.
+ * returns: false, with errno set, if that failed. */
+bool smallfile_flush_name(int dir, const char *name);
+
 /* Replace a file atomically: write NAME.tmp, flush it to the disk and rename it.
  * returns: false, with errno set, if the file was left unchanged. */
 bool smallfile_replace(int dir, const char *name, const char *text, mode_t mode);

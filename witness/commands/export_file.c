@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <libgen.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
@@ -13,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/crc32c.h"
 #include "cli/command.h"
+#include "sys/smallfile.h"
 #include "wire/witness/exportname.h"
 #include "witness/storage/journal.h"
 #include "witness/storage/statedir.h"
@@ -86,16 +86,11 @@ void export_file_add(struct export_file *p, enum export_file_kind kind, const ch
 
 void export_file_finish(struct export_file *p)
 {
-	char path[PATH_MAX];
 	uint8_t now[8];
-	int dir;
 
 	bytes_store_u64(now, (uint64_t)time(nullptr));
 	export_file_add(p, PARCEL_END, "", now, sizeof(now));
-	(void)snprintf(path, sizeof(path), "%s", p->path);
-	dir = open(dirname(path), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	need(p, dir < 0 || fsync(p->fd) != 0 || fsync(dir) != 0 ? errno : 0);
-	(void)close(dir);
+	need(p, fsync(p->fd) == 0 && smallfile_flush_name(AT_FDCWD, p->path) ? 0 : errno);
 }
 
 void export_file_seal(struct export_file *p)
