@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The tests without root, and `make check` with its real clusters. testing.md has the others.
+# The tests that need no root, with GCC 16, and `make check` with its real clusters on a plain Debian,
+# which builds with clang 22. testing.md has the others.
 name: test
 
 on: [push, pull_request]
@@ -12,13 +13,14 @@ jobs:
   test:
     name: make ${{ matrix.target }}
     runs-on: ubuntu-24.04
+    container: gcc:16
     timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
         include:
           - target: quick
-            install: install gcc libc6-dev make pkg-config libcmocka-dev
+            install: install make pkg-config libcmocka-dev
           - target: test
             install: build-dep ./
     env:
@@ -29,8 +31,8 @@ jobs:
           persist-credentials: false
       - name: Install the packages
         run: |
-          sudo apt-get -q update
-          sudo apt-get -q -y --no-install-recommends ${{ matrix.install }}
+          apt-get -q update
+          apt-get -q -y --no-install-recommends ${{ matrix.install }}
       - name: Run the tests
         run: make -j"$(nproc)" ${{ matrix.target }}
 

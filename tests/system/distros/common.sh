@@ -82,9 +82,9 @@ within() {
 
 # make_tree DIRECTORY SUITE OPTION...: a Debian, from the mirror that this machine uses.
 make_tree() {
-	local mirror
-	mirror=$(fresh_host_mirror) || return 1
-	mmdebstrap "${@:3}" "$2" "$1" "$mirror"
+	local sources
+	sources=$(fresh_sources "$2") || return 1
+	mmdebstrap "${@:3}" "$2" "$1" - <<<"$sources"
 }
 
 # use_key: the clients get the key from standard input.

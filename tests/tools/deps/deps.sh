@@ -160,6 +160,8 @@ if ! command -v dpkg-query >/dev/null || ! command -v apt-get >/dev/null; then
 	report "without dpkg and apt, nothing is installed. If something is missing, see ${*:-all groups} in tests/tools/deps/packages"
 	exit 0
 fi
+compiler=$("$here/../../../setup/compiler" --package) || exit 1
+wanted=$(echo "$wanted" | sed "s/COMPILER/$compiler/; s/SANITIZERS/${compiler:+libclang-rt-${compiler#clang-}-dev}/")
 missing=$(missing_packages)
 if [ -z "$missing" ] && [ ! -e "$notes" ] && [ ! -e "$saved" ]; then
 	exit 0
