@@ -75,6 +75,7 @@ static void read_corosync_nodes(struct cluster_config *cfg)
 		if (name == nullptr)
 			cfg->nameless_count++;
 		for (size_t k = 0; k < array_count(cfg->node) && id != 0 && n == nullptr; k++)
+			/* NOLINTNEXTLINE(*.NullDereference): without an array, the count is 0. */
 			if (cfg->node[k].id == id)
 				n = &cfg->node[k];
 		if (n == nullptr && name != nullptr)
