@@ -33,6 +33,8 @@ enum workload_source { WORKLOAD_AGENT = 0, WORKLOAD_AUTO, WORKLOAD_ON, WORKLOAD_
 enum cut_off { CUT_OFF_AUTO = 0, CUT_OFF_ON, CUT_OFF_OFF };
 /* Which partition may get the first vote after the whole cluster was down. */
 enum cold_start { COLD_START_ANY = 0, COLD_START_LAST, COLD_START_ALL };
+/* How long a node waits for another one that may have newer data, if that is not known. */
+enum { COLD_WAIT_MS = 300000 };
 
 struct nodelist {
 	uint32_t count;

@@ -28,8 +28,8 @@ bool smallfile_replace_like(int dir, const char *name, const char *text, const s
 
 /* Holds the state that survives a restart of the daemon. */
 #define STATE_DIR "/var/lib/qarb"
-/* The ID of the node that Pacemaker must wait for after a boot. qarbd and qarbctl both write it. */
-#define AWAITED_PRIMARY_FILE "awaited-primary"
+/* With a qnetd: no other node can have served after this one (lib/pair/last.c). */
+#define LAST_NODE_FILE "last-node"
 
 /* Read a file of one line in the state directory. out: line, without the blanks, the CR
  * and the empty lines that an editor may have added at its end.

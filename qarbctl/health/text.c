@@ -50,6 +50,8 @@ static void print_row(const struct health *h, uint32_t i, size_t width, size_t r
 			text = "SLOW";
 		else if (n == h->this_node && status_failure(h->s, k) == FAILURE_NOT_SHARED)
 			text = "NOT SHARED";
+		else if (lost && status_is_unasked(h->s))
+			text = "not asked";
 		else if (elsewhere)
 			text = "OTHER";
 		else if (lost)

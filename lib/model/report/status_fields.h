@@ -111,7 +111,8 @@
 	X(MEMBER, 25, 11, bool, tenure) /* unused; it keeps its place in the message */ \
 	X(MEMBER, 26, 11, uint32_t, bound_to) /* unused; it keeps its place in the message */ \
 	X(MEMBER, 27, 11, bool, pledging) /* unused; it keeps its place in the message */ \
-	X(MEMBER, 30, 15, uint32_t, last_primary) /* see cold_note_primary(); 0: none */ \
+	X(MEMBER, 30, 15, uint32_t, last_primary) /* unused; it keeps its place in the message */ \
+	X(MEMBER, 31, 16, bool, outdated) /* another node is known to have served without it */ \
 	X(NESTED, 5, 5, struct view view, walk_view(l, &r->view)) \
 	X(FIELD, 28, 12, bool, alone, \
 	  "Whether this node votes because of qarbctl alone, and so needs no arbiter.") \
@@ -312,6 +313,7 @@
 	X(MEMBER, 27, 10, bool, rejoined) /* it joined the ring after its last block was read */ \
 	X(MEMBER, 28, 10, bool, fenced) /* since its last hello; only with a qnetd */ \
 	X(MEMBER, 34, 15, uint64_t, unmet_since_ms) /* as in struct peer; 0: the daemons have met */ \
+	X(MEMBER, 35, 16, bool, would_wait) /* cold_start would deny it the vote alone */ \
 	X(MEMBER, 29, 10, uint64_t, evict_takeover_ms) /* what an eviction waits for; 0: unknown */ \
 	X(MEMBER, 30, 10, bool, no_successor) /* as in struct node_facts */ \
 	X(MEMBER, 31, 11, bool, older) /* unused; it keeps its place in the message */ \

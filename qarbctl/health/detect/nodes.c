@@ -239,9 +239,10 @@ static void raise_cold_start(struct health *h)
 		if (split && h->node[i].vote != ANSWER_NO)
 			return;
 	}
-	PROBLEM_RAISE(h, COLD_START, .nodes = h->missing,
-		      .what = text_make("this node has restarted, and cold_start waits for %s",
-					health_names(h, h->missing, false, "and")));
+	PROBLEM_RAISE(
+		h, COLD_START, .nodes = h->missing,
+		.what = text_make("this node may have older data, and cold_start waits for %s",
+				  health_names(h, h->missing, false, "and")));
 }
 
 /* A start of Pacemaker does nothing on a node that waits for the other members, so their advice

@@ -88,6 +88,9 @@ static void walk_pair(struct codec *l, struct pair_hello *h)
 	codec_bool(l, &h->asks);
 	codec_bool(l, &h->sbd_covers);
 	codec_bool(l, &h->lease_is_short);
+	/* The hello of release 1.1.0 ends here. */
+	if (!l->reading || !codec_done(l))
+		codec_raw(l, &h->flags, sizeof(h->flags));
 	l->failed |= magic != PAIR_HELLO_MAGIC;
 }
 
