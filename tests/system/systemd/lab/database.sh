@@ -126,22 +126,16 @@ ask_history() {
 		sed -n "s/.* $2 .* \([0-9.]*\) s$/\1/p" >"$lab/away"
 }
 
-has_lost_its_score() { [ "$(on "$(other "$1")" crm_attribute --node "$1" --name master-pg --query --quiet)" = 995 ]; }
+has_lost_its_score() { [ "$(on "$(other "$1")" crm_attribute --node "$1" --name master-pg --query --quiet)" = -1000 ]; }
 
 has_saved_version() {
 	local live
-	live=$(on "$1" cibadmin --query | grep -o -m 1 'admin_epoch="[0-9]*"') && on "$1" grep "$live" /var/lib/pacemaker/cib/cib.xml
-}
-
-raise_cib_version() {
-	step "$1 raises the version of the CIB" on "$1" cibadmin --modify --xml-text '<cib admin_epoch="admin_epoch++"/>'
-	step "and has it saved" on "$1" crm_attribute --name last-lrm-refresh --update "$EPOCHSECONDS"
-	step "it is on the disk" within 10 has_saved_version "$1"
+	live=$(on "$1" cibadmin --query | grep -o -m 1 'admin_epoch="[1-9][0-9]*"') && on "$1" grep "$live" /var/lib/pacemaker/cib/cib.xml
 }
 
 make_standby() {
 	step "the score of $1 is lowered" within 30 has_lost_its_score "$1"
-	raise_cib_version "$(other "$1")"
+	step "the higher version of the CIB is on the disk" within 10 has_saved_version "$(other "$1")"
 	step "$1 gets a new copy" within 30 copy_to_standby "$1"
 	step "it replicates" within 30 streams "$(other "$1")"
 	step "its cluster starts" on "$1" systemctl start corosync corosync-qdevice pacemaker

@@ -12,11 +12,10 @@ step "it may be promoted" within 30 has_saved_score node2 1000
 step "node1 dies" lose_power node1
 step "node2 is promoted" within 120 is_writable node2
 step "the score of node1 is lowered" within 30 has_lost_its_score node1
-# With this step of the manual, the CIB of node2 is sure to win.
-raise_cib_version node2
+step "the CIB of node2 is sure to win" within 10 has_saved_version node2
 step "node2 dies too" lose_power node2
-step "node1 boots" power_on node1
-step "it waits" within 120 health_has node1 'Pacemaker waits until .* for node2, '
+step "node1 boots" switch_on node1
+step "it waits" within 120 waits_for node1 node2
 step "the administrator gives node2 up" on node1 qarbctl alone --others-are-off --yes
 step "node1 serves" within 180 is_writable node1
 step "it commits a row" sql node1 'insert into t default values'
