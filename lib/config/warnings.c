@@ -10,7 +10,7 @@
 #include "rules/timing.h"
 #include "wire/logline.h"
 
-/* A qnetd has no cold_start to take its place. With lms, it is a harmful setting (harm.def). */
+/* With a qnetd, cold_start covers only promoted roles. With lms, this is a harmful setting. */
 static void warn_of_wait_for_all(struct config_parser *p, const struct policy *y)
 {
 	const char *wait = config_text(p, KEY_wait_for_all);

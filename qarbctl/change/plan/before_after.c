@@ -203,8 +203,9 @@ static const char *side_old_data(const struct side *s)
 	if (implied || conf_has(&s->conf, "quorum.wait_for_all", "1") ||
 	    cold_start == COLD_START_ALL)
 		return "waits at boot for all nodes";
-	return cold_start == COLD_START_LAST ? "waits at boot for one that ran later"
-					     : "can start first";
+	if (s->policy == nullptr || !gains_and_costs_knows_last(s->policy, &s->fence))
+		return "can start first";
+	return "waits at boot for one that ran later";
 }
 
 /* A function returns nullptr if its row does not apply to that cluster. */
