@@ -27,6 +27,7 @@ static const char *const notes[PROBLEM_COUNT + 1] = {
 	[PROBLEM_NODE_STANDBY] = "cannot run resources",
 	[PROBLEM_NODE_MAINTENANCE] = "cannot run resources",
 	[PROBLEM_NODE_UNHEALTHY] = "cannot run resources",
+	[PROBLEM_WOULD_WAIT] = "would not take over",
 	[PROBLEM_NONE] = "",
 };
 
@@ -139,6 +140,12 @@ static bool hands_over(const struct health *h, const struct health_node *n)
 	       n->peer->silent_ms < a->policy.dead_ms;
 }
 
+/* Of a larger cluster, the other nodes remain. */
+static bool would_not_take_over(const struct health *h, const struct peer_status *p)
+{
+	return p->would_wait && h->s->node_count == 2 && h->missing == 0;
+}
+
 static enum problem_id problem_of_member(const struct health *h, const struct health_node *n)
 {
 	const struct peer_status *p = n->peer;
@@ -151,6 +158,8 @@ static enum problem_id problem_of_member(const struct health *h, const struct he
 		return p->state == SLOT_RUNNING ? PROBLEM_NODE_SILENT : PROBLEM_QARBD_STOPPED;
 	if (n->vote == ANSWER_NO && !health_may_yield(h, n) && n->lost == 0)
 		return PROBLEM_NO_VOTE;
+	if (problem_of_unable(p->unable) == PROBLEM_NONE && would_not_take_over(h, p))
+		return PROBLEM_WOULD_WAIT;
 	return problem_of_unable(p->unable);
 }
 
@@ -192,6 +201,8 @@ static void raise_for_node(struct health *h, const struct health_node *n, enum p
 	else if (off && n->peer->unable == UNABLE_HALTED)
 		id = PROBLEM_NODE_DOWN;
 	problem_raise(h, id, &f);
+	if (id == PROBLEM_WOULD_WAIT)
+		verdict_count_without(h, slot_bit((uint8_t)(n - h->node)));
 }
 
 /* The advice for these two problems is a command on a node that runs. */
