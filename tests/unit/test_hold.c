@@ -20,7 +20,7 @@ static int begin(void **)
 {
 	status = (struct arb_status){ .node_id = 2, .quorate = true };
 	status.policy.cold_start = COLD_START_LAST;
-	status.view.ring = status.publication.ring = (struct ring_id){ 1, 8 };
+	status.view.ring = status.publication.ring = (struct ring_id){ .seq = 8 };
 	status.publication.answer = ANSWER_YES;
 	assert_true(members_add(&status.view.members, 1) && members_add(&status.view.members, 2));
 	facts = (struct hold_facts){ .status = &status, .node_count = 3 };
@@ -69,7 +69,7 @@ static void five_minutes_count_from_quorum_in_this_ring(void **)
 	assert_int_equal(after(HOUR_MS), HOLD_QUORUM);
 	status.quorate = true;
 	assert_int_equal(after(COLD_WAIT_MS - 1), HOLD_MEMBERS);
-	status.view.ring = status.publication.ring = (struct ring_id){ 1, 12 };
+	status.view.ring = status.publication.ring = (struct ring_id){ .seq = 12 };
 	assert_int_equal(after(1), HOLD_MEMBERS);
 	assert_int_equal(after(COLD_WAIT_MS - 1), HOLD_MEMBERS);
 	assert_int_equal(after(1), HOLD_NONE);
@@ -85,7 +85,7 @@ static void no_time_frees_an_outdated_node(void **)
 static void quorum_without_the_vote_for_this_ring_is_not_enough(void **)
 {
 	assert_true(members_add(&facts.held, 1));
-	status.publication.ring = (struct ring_id){ 1, 4 };
+	status.publication.ring = (struct ring_id){ .seq = 4 };
 	assert_int_equal(after(0), HOLD_MISSING);
 	facts.node_count = 2;
 	assert_int_equal(after(0), HOLD_NONE);
