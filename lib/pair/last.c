@@ -154,12 +154,15 @@ static void run_together(struct pair *p)
 	follow_record(p, &p->peer.hello);
 }
 
-/* A standby that cannot fence its peer is never promoted. */
-static bool may_be_promoted(const struct pair *p)
+/* Until it is fenced, a peer that is cut off from everything is still an heir. And a standby that
+ * cannot fence is never promoted. */
+static bool has_replaced_peer(const struct pair *p)
 {
-	if (!RULE(the_vote_alone_makes_no_last_node))
+	if (p->last.was_primary && !RULE(a_primary_fences_before_it_is_last))
 		return true;
-	if (!runs_pacemaker(p) || !RULE(a_successor_is_last))
+	if (!p->last.was_primary && !RULE(the_vote_alone_makes_no_last_node))
+		return true;
+	if (!p->last.was_primary && (!runs_pacemaker(p) || !RULE(a_successor_is_last)))
 		return false;
 	return p->peer.fenced || unable_ends_pacemaker(p->peer.hello.unable) ||
 	       !p->bridge.fences_first || !p->bridge.connected || decree_votes(&p->decree);
@@ -180,8 +183,7 @@ static void run_alone(struct pair *p)
 	if (is_heir(p) && p->last.was_primary && p->bridge.fences_first &&
 	    RULE(a_primary_stays_an_heir))
 		inherit_until(p, UINT64_MAX);
-	if (votes && is_heir(p) && p->bridge.has_roles &&
-	    (p->last.was_primary || may_be_promoted(p)))
+	if (votes && is_heir(p) && p->bridge.has_roles && has_replaced_peer(p))
 		p->last.record = RECORD_WRITE;
 }
 

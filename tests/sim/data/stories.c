@@ -72,6 +72,9 @@ const struct data_story data_stories[] = {
 	{ "the_vote_alone_makes_no_last_node", QNETD, 2, {
 		GETS(NOBODY, NO_FENCING, 50), GETS(STANDBY, LAGGING, 5), WAIT(3),
 		GETS(PRIMARY, NO_POWER, 200), WAIT(25), GETS(STANDBY, NO_POWER, 30), WAIT(200) } },
+	{ "a_primary_fences_before_it_is_last", QNETD, 2, {
+		GETS(NOBODY, NO_FENCING, 30), GETS(STANDBY, ISOLATED, 90), GETS(STANDBY, CUT_OFF, 90), WAIT(15),
+		GETS(PRIMARY, NO_POWER, 200), WAIT(150), GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(200) } },
 	{ "a_successor_is_last", QNETD, 2, {
 		GETS(STANDBY, SLOW_PROMOTION, 100), GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(40),
 		GETS(STANDBY, NO_POWER, 10), WAIT(300) } },
