@@ -12,12 +12,11 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from client import ADDRESS, POSTGRES_PORT, Users
-from cluster import BUILD, CLIENTS, HERE, SECOND, TOP, Broken, Cluster, Machine, hosts_among, id_of, wait
+from cluster import BUILD, CLIENTS, HERE, SECOND, START_SECONDS, TOP, Broken, Cluster, Machine, hosts_among, id_of, wait
 from story import PROPERTIES
 
 DATA = "/var/lib/postgresql/data"
 BOOT_SECONDS = 30  # from the fencing of a node to the start of its corosync, if that starts at boot
-START_SECONDS = 180  # for each step of the start, on a machine that may be very busy
 CLOSED_PORT = 1  # where a broken replica looks for its primary
 PG_CTL_STOPPED = 3  # an exit code of `pg_ctl status`
 WITNESS_STATE = "/var/lib/qarb-witness"
@@ -27,9 +26,10 @@ HEURISTIC_COMMANDS = {
     "slow-ping": f"/usr/bin/ping -q -c 6 -w 6 {ROUTER}",
     "primary": f'/bin/sh -c "ip -o address | grep -qw {ADDRESS}"',
 }
-PROGRAMS = ("qarbd", "qarbctl", "qarb-check", "qarb-crm", "qarb-fence-bridge")
-STANDIN = "corosync-qdevice.service"
-DROPIN = f"{STANDIN}.d/qarbd.conf"
+UNITS = "/etc/systemd/system"
+# Corosync computes for a second when it starts. At its real-time priority, a few nodes that start would stall all
+# other nodes of this machine. So corosync.conf denies it that priority, and it gets it afterwards.
+REALTIME = "[Service]\nExecStartPost=chrt --all-tasks --rr --pid 99 $MAINPID\n"
 AS_POSTGRES = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups")
 POSTGRES_SETTINGS = """
 listen_addresses = '*'
@@ -179,7 +179,7 @@ def corosync_conf(c: Cluster) -> str:
                 "token: 1000" if c.control and story.profile != "default" else ""),  # the default is 3000
         section("nodelist", *nodes),
         section("quorum", "provider: corosync_votequorum", quorum_lines(c)),
-        section("system", "sched_rr: no"),  # systemctl gives it its priority
+        section("system", "sched_rr: no"),  # see REALTIME
         section("logging", "to_stderr: no", "to_syslog: yes"), ""])
 
 
@@ -242,17 +242,8 @@ def cib(c: Cluster) -> bytes:
 
 
 def prepare_machines(c: Cluster) -> None:
-    """Give each machine its programs and ssh, now and at each later boot."""
-    sbin = c.dir / "sbin"
-    sbin.mkdir()
-    links = {name: c.programs / "release" / name for name in PROGRAMS}
-    links.update({"qarb-witness": c.programs / "witness/qarb-witness", "systemctl": HERE / "systemctl"})
-    for name, target in links.items():
-        (sbin / name).symlink_to(target)
-    (c.dir / "share/qarb").mkdir(parents=True)
-    for source, name in ((DROPIN, "corosync-qdevice.conf"), (STANDIN, STANDIN)):
-        text = (TOP / "systemd/standin" / source).read_text()
-        (c.dir / "share/qarb" / name).write_text(text.replace("@sbindir@", "/usr/local/sbin"))
+    """Give each machine ssh and its route, now and at each later boot."""
+    (c.dir / "sbin").symlink_to(c.programs / "usr/sbin")
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(c.dir / "ssh_key")], check=True)
     (c.dir / "hosts").write_text("127.0.0.1 localhost\n" + "".join(f"10.77.0.{n} node{n}\n" for n in c.story.nodes))
     if c.story.router:
@@ -263,12 +254,13 @@ def prepare_machines(c: Cluster) -> None:
             raise Broken(f"{program} is not installed: run tests/tools/deps/deps.sh outcomes seeds")
     shutil.copy(HERE / "rc.local", c.dir)
     for node in c.story.nodes:
+        c.await_boot(node)
         c.must(node, "/run/lab/rc.local")
 
 
 def prepare_fencing(c: Cluster) -> None:
     story = c.story
-    (c.dir / "boot-seconds").write_text(str(0 if story.instant_boot else BOOT_SECONDS))
+    (c.dir / "boot-seconds").write_text(str(BOOT_SECONDS if story.autostart and not story.instant_boot else 0))
     if story.slow_fencing:
         (c.dir / "fencing-seconds").write_text(str(story.slow_fencing))
     if story.wrong_plug:
@@ -339,8 +331,9 @@ def replace_qdevice(c: Cluster) -> None:
     if not story.by_package:
         c.must(story.desk, "qarbctl", "setup", "--yes")
     for node in filter(c.has_qarbd, story.nodes if story.by_package else []):
-        c.must(node, "install", "-D", "-m", "644", "/usr/local/share/qarb/corosync-qdevice.conf",
-               f"/etc/systemd/system/{DROPIN}")
+        c.must(node, "install", "-D", "-m", "644", "/usr/share/qarb/corosync-qdevice.conf",
+               f"{UNITS}/corosync-qdevice.service.d/qarbd.conf")
+        c.must(node, "systemctl", "daemon-reload")
         c.must(node, "qarbctl", "standin", "update")
     if story.workload:
         c.must(story.desk, "qarbctl", "set", "--yes", "workload=auto", *["gateway=auto"] * story.router)
@@ -404,7 +397,22 @@ def hinder_successor(c: Cluster) -> None:
             raise Broken(f"the fail count does not stop the database on node{story.failed}")
 
 
-def install(c: Cluster, users: Users) -> str:
+def prepare_units(c: Cluster, node: int, realtime: bool) -> None:
+    story = c.story
+    c.path(node, "/etc/default/pacemaker").write_text("PCMK_logfile=none\n")
+    if realtime:
+        c.path(node, f"{UNITS}/corosync.service.d").mkdir()
+        c.path(node, f"{UNITS}/corosync.service.d/lab.conf").write_text(REALTIME)
+    if story.runs_sbd:
+        c.path(node, "/etc/default/sbd").write_text(sbd_settings(c))
+    wanted = {"sbd": story.runs_sbd, "corosync": story.autostart,
+              "corosync-qdevice": story.autostart and c.begins_with_qdevice}
+    enabled = [unit for unit, is_wanted in wanted.items() if is_wanted]
+    if enabled:
+        c.must(node, "systemctl", "enable", *enabled)
+
+
+def install(c: Cluster, users: Users, realtime: bool) -> str:
     """Returns the profile that is in force."""
     story = c.story
     prepare_machines(c)
@@ -426,17 +434,13 @@ def install(c: Cluster, users: Users) -> str:
         install_database(c, node, archive)
         c.path(node, "/etc/corosync/corosync.conf").write_text(corosync_conf(c))
         c.path(node, "/var/lib/pacemaker/cib/cib.xml").write_bytes(configuration)
-        if c.begins_with_qdevice:
-            c.must(node, "systemctl", "enable", "corosync-qdevice")
-        if story.runs_sbd:
-            c.path(node, "/etc/default/sbd").write_text(sbd_settings(c))
-            c.must(node, "systemctl", "enable", "sbd")
-        if story.autostart:
-            c.must(node, "systemctl", "enable", "corosync")
+        prepare_units(c, node, realtime)
 
     with ThreadPoolExecutor() as pool:
         list(pool.map(prepare, story.nodes))
-        list(pool.map(lambda node: c.must(node, "systemctl", "start", "corosync"), story.nodes))
+        for code, said in pool.map(c.start_corosync, story.nodes):
+            if code != 0:
+                raise Broken(f"Corosync does not start: {said}")
         if not wait(START_SECONDS, lambda: all_are_members(c), 0.5):
             raise Broken("the nodes do not find each other")
     start_pacemaker(c)

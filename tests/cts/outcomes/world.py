@@ -18,6 +18,7 @@ NODE_STATE = ("/var/lib/qarb", "/var/lib/corosync")
 ARBITER_FAULTS = ("arbiter-off", "arbiter-path", "storage")
 BLIP_SECONDS = 2  # a pause or a cut that the stories keep within the token
 JOIN_SECONDS = 60
+SHUTDOWN_SECONDS = 45
 
 
 def both_ways(networks: Iterable[int], these: Iterable[int], those: Iterable[int]) -> set[Cut]:
@@ -46,7 +47,8 @@ class World:
         self.actions: dict[str, tuple[Callable[[Event], object], ...]] = {
             "power": (lambda e: self.power_off(e.nodes),),
             "power-all": (self.power_cut,),
-            "pause": (lambda e: self.signal_all(e, "STOP"), lambda e: self.signal_all(e, "CONT")),
+            "pause": (lambda e: self.c.lab("lab_systemd_freeze", e.nodes[0], "1"),
+                      lambda e: self.c.lab("lab_systemd_freeze", e.nodes[0], "0")),
             "kill": (self.kill,),
             "hang": (lambda e: self.signal(e, "STOP"), lambda e: self.signal(e, "CONT")),
             "partial": (self.force_loop, self.release_loop),
@@ -220,10 +222,18 @@ class World:
         self.sbd_disk_can_fail = False
         self.update()
 
+    def boot(self, node: int) -> None:
+        """A node that is off boots, and does not start Pacemaker."""
+        by_hand = self.c.dir / f"node{node}.by-hand"
+        by_hand.touch()
+        self.c.lab("lab_power_on", node)
+        by_hand.unlink()
+        self.c.await_boot(node)
+
     def make_ready(self, node: int) -> None:
         """What comes before the start of Pacemaker: a node that is off boots, and its data is made usable."""
         (self.c.dir / f"node{node}.stays-off").unlink(missing_ok=True)
-        self.c.lab("lab_power_on", node)
+        self.boot(node)
         if not self.c.runs(node, "pacemaker"):
             primary = self.users.await_serving()
             if not primary:
@@ -241,9 +251,11 @@ class World:
         return True
 
     def start(self, *nodes: int) -> None:
+        """Nobody waits for Pacemaker, because qarb may hold it back, and the next event would then come later."""
         def start_one(node: int) -> None:
             self.make_ready(node)
-            self.c.run(node, "systemctl", "start", "pacemaker")
+            self.c.start_corosync(node)
+            self.c.run(node, "systemctl", "--no-block", "start", "pacemaker")
 
         with ThreadPoolExecutor() as pool:
             list(pool.map(start_one, nodes))
@@ -251,8 +263,10 @@ class World:
     def shut_down(self, node: int) -> None:
         """A shutdown that hangs is ended by the power switch."""
         self.note_down([node])
-        self.c.run(node, "sh", "-c", """systemctl stop pacemaker qarb-fence-bridge; touch /run/qarb/halting
-            systemctl stop qarbd corosync""", timeout=45)
+        if self.c.run(node, "systemctl", "--no-block", "poweroff", timeout=SHUTDOWN_SECONDS)[0] == 0:
+            boot = self.c.pid(node)
+            wait(SHUTDOWN_SECONDS, lambda: not boot or self.c.pid(node) != boot, 0.1)
+        self.c.lab("lab_stamp", node, "power", "off")
         self.power_off([node])
 
     def stop_all(self, event: Event) -> None:
@@ -277,22 +291,18 @@ class World:
         """A reinstalled node gets the configuration back, as procedures.md says, but no state."""
         node = event.nodes[0]
         self.shut_down(node)
-        self.c.lab("lab_power_on", node)
+        self.boot(node)
         self.c.run(node, "systemctl", "stop", "qarbd", "corosync")
         self.c.run(node, "find", *NODE_STATE, "-mindepth", "1", "-delete")
         if event.what != "reinstalled":
             self.c.run(node, "tar", "-C", "/", "-x", "-f", f"/run/lab/{node}.tar")
         self.start(node)
 
-    def signal_all(self, event: Event, signal: str) -> None:
-        self.c.run(event.nodes[0], "sh", "-c", f"kill -{signal} -1")
-
     def signal(self, event: Event, signal: str) -> None:
         unit = {"corosync": "corosync", "the fence bridge": "qarb-fence-bridge",
                 "the quorum device": "qarbd" if self.c.has_qarbd(event.nodes[0]) else "corosync-qdevice"}[event.what]
         if self.c.runs(event.nodes[0], unit):
-            # The processes of a unit may be in several process groups, but they are in one session.
-            self.c.run(event.nodes[0], "sh", "-c", f"kill -{signal} $(ps -o pid= -s $(cat /run/units/{unit}/pid))")
+            self.c.run(event.nodes[0], "systemctl", "kill", f"--signal={signal}", unit)
 
     def kill(self, event: Event) -> None:
         if event.what == "corosync":
