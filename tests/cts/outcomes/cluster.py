@@ -92,6 +92,8 @@ class Cluster:
         words = [f"LAB_NODES={story.count}"]
         if not self.control:
             words.append(f"LAB_INSTALLED={self.programs}")
+        if story.unflushed:
+            words.append("LAB_UNFLUSHED=lost")
         if self.lab_kinds:
             words.append(f"LAB_ARBITERS={','.join(self.lab_kinds)}")
             if story.has("arbiter-off") or story.has("arbiter-path") or story.iscsi or story.sbd_disk:

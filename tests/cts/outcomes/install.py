@@ -30,11 +30,19 @@ UNITS = "/etc/systemd/system"
 # Corosync computes for a second when it starts. At its real-time priority, a few nodes that start would stall all
 # other nodes of this machine. So corosync.conf denies it that priority, and it gets it afterwards.
 REALTIME = "[Service]\nExecStartPost=chrt --all-tasks --rr --pid 99 $MAINPID\n"
+LATE_TIME = """[Unit]
+Before=time-sync.target
+Wants=time-sync.target
+[Service]
+Type=oneshot
+ExecStart=sleep {seconds}
+[Install]
+WantedBy=multi-user.target
+"""
 AS_POSTGRES = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups")
 POSTGRES_SETTINGS = """
 listen_addresses = '*'
 shared_buffers = 4MB
-fsync = off
 autovacuum = off
 wal_keep_size = 32MB
 wal_retrieve_retry_interval = 1s
@@ -95,7 +103,7 @@ def empty_database(c: Cluster) -> bytes:
 
 def put_database(c: Cluster, node: int, archive: bytes) -> tuple[int, str]:
     return c.run(node, "sh", "-ec", f"""rm -rf {DATA}; install -d -m 700 -o postgres {DATA}; tar -C {DATA} -x
-        install -o postgres /dev/null {DATA}/standby.signal""", data=archive)
+        install -o postgres /dev/null {DATA}/standby.signal; sync -f {DATA}""", data=archive)
 
 
 def configure_replica(c: Cluster, node: int, port: int) -> None:
@@ -119,7 +127,7 @@ def install_database(c: Cluster, node: int, archive: bytes) -> None:
         raise Broken(f"no database on node{node}: {said}")
     configure_replica(c, node, CLOSED_PORT if node == c.story.broken else POSTGRES_PORT)
     with open(c.path(node, f"{DATA}/postgresql.conf"), "a", encoding="utf-8") as file:
-        file.write(POSTGRES_SETTINGS)
+        file.write(f"{POSTGRES_SETTINGS}fsync = {'on' if c.story.unflushed else 'off'}\n")
     with open(c.path(node, f"{DATA}/pg_hba.conf"), "a", encoding="utf-8") as file:
         file.write("host all all 10.77.0.0/24 trust\nhost replication all 10.77.0.0/24 trust\n")
 
@@ -405,7 +413,10 @@ def prepare_units(c: Cluster, node: int, realtime: bool) -> None:
         c.path(node, f"{UNITS}/corosync.service.d/lab.conf").write_text(REALTIME)
     if story.runs_sbd:
         c.path(node, "/etc/default/sbd").write_text(sbd_settings(c))
-    wanted = {"sbd": story.runs_sbd, "corosync": story.autostart,
+    if node == story.late_node:
+        c.path(node, f"{UNITS}/late-time.service").write_text(LATE_TIME.format(seconds=story.late_seconds))
+    wanted = {"sbd": story.runs_sbd, "late-time": node == story.late_node,
+              "corosync": story.autostart, "pacemaker": story.pacemaker_at_boot,
               "corosync-qdevice": story.autostart and c.begins_with_qdevice}
     enabled = [unit for unit, is_wanted in wanted.items() if is_wanted]
     if enabled:

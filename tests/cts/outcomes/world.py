@@ -9,7 +9,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import Callable, Iterable
 
-from client import Users
+from client import POSTGRES_PORT, Users
 from cluster import BRIDGE, CLIENTS, SECOND, Cluster, Cut, hosts_among, id_of, wait
 from install import WITNESS_STATE, copy_database, mend_replica, recover_database, start_arbiter, take_snapshot
 from story import ENDLESS_LOOP, SERVER_FAULTS, Event
@@ -19,6 +19,7 @@ ARBITER_FAULTS = ("arbiter-off", "arbiter-path", "storage")
 BLIP_SECONDS = 2  # a pause or a cut that the stories keep within the token
 JOIN_SECONDS = 60
 SHUTDOWN_SECONDS = 45
+STREAMS = "select status from pg_stat_wal_receiver"
 
 
 def both_ways(networks: Iterable[int], these: Iterable[int], those: Iterable[int]) -> set[Cut]:
@@ -63,10 +64,16 @@ class World:
             "stop-all": (self.stop_all,),
             "restore-arbiter": (self.restore_arbiter,),
             "restore-node": (self.restore_node,),
+            "boot": (lambda e: self.switch_on(*e.nodes),),
+            "rolling": (self.reboot_one_by_one,),
+            "restart": (lambda e: self.c.run(e.nodes[0], "systemctl", "try-restart", self.unit_of(e)),),
+            "lag": (self.stall_replication,),
         }
 
     def prepare(self) -> None:
-        """Take the snapshots and backups that the story needs."""
+        """Take the snapshots and backups that the story needs. A real cluster was set up long before its fault."""
+        for node in self.story.nodes:
+            self.c.must(node, "sync", "-f", "/etc")
         for event in self.story.events:
             if event.kind == "restore-node":
                 take_snapshot(self.c, event.nodes[0], *NODE_STATE)
@@ -260,6 +267,15 @@ class World:
         with ThreadPoolExecutor() as pool:
             list(pool.map(start_one, nodes))
 
+    def switch_on(self, *nodes: int) -> None:
+        """The start of the cluster in an event. Unless Pacemaker starts at boot, it is that of the administrator."""
+        if not self.story.pacemaker_at_boot:
+            self.start(*nodes)
+            return
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(lambda node: self.c.lab("lab_power_on", node), nodes))
+        self.downs += [(time.monotonic(), node, False) for node in nodes]
+
     def shut_down(self, node: int) -> None:
         """A shutdown that hangs is ended by the power switch."""
         self.note_down([node])
@@ -272,7 +288,23 @@ class World:
     def stop_all(self, event: Event) -> None:
         for number in re.findall(r"\d+", event.what):
             self.shut_down(int(number))
-        self.start(*event.nodes)
+        self.switch_on(*event.nodes)
+
+    def reboot_one_by_one(self, event: Event) -> None:
+        """The next node is shut down as soon as the last one replicates or serves."""
+        def is_back(node: int) -> bool:
+            return self.users.serving() == node or self.users.query(node, STREAMS) == ["streaming"]
+
+        for node in map(int, re.findall(r"\d+", event.what)):
+            self.shut_down(node)
+            self.switch_on(node)
+            wait(JOIN_SECONDS + self.story.late_seconds, lambda: is_back(node))
+
+    def stall_replication(self, event: Event) -> None:
+        """The filter lasts until the node loses power."""
+        for node in event.nodes:
+            self.c.must(node, "nft", "add table ip lag; add chain ip lag in { type filter hook input priority 0; }; "
+                        f"add rule ip lag in tcp sport {POSTGRES_PORT} drop")
 
     def power_cut(self, event: Event) -> None:
         hosts = [h for h in self.c.arbiter_hosts() if self.c.pid(h)]
@@ -285,7 +317,7 @@ class World:
             list(pool.map(lambda host: start_arbiter(self.c, host), hosts))
         # The reboot has mounted the storage again, and started the server.
         self.active = [e for e in self.active if e.kind not in ("storage", *SERVER_FAULTS)]
-        self.start(*event.nodes)
+        self.switch_on(*event.nodes)
 
     def restore_node(self, event: Event) -> None:
         """A reinstalled node gets the configuration back, as procedures.md says, but no state."""
@@ -298,11 +330,13 @@ class World:
             self.c.run(node, "tar", "-C", "/", "-x", "-f", f"/run/lab/{node}.tar")
         self.start(node)
 
-    def signal(self, event: Event, signal: str) -> None:
-        unit = {"corosync": "corosync", "the fence bridge": "qarb-fence-bridge",
+    def unit_of(self, event: Event) -> str:
+        return {"corosync": "corosync", "the fence bridge": "qarb-fence-bridge",
                 "the quorum device": "qarbd" if self.c.has_qarbd(event.nodes[0]) else "corosync-qdevice"}[event.what]
-        if self.c.runs(event.nodes[0], unit):
-            self.c.run(event.nodes[0], "systemctl", "kill", f"--signal={signal}", unit)
+
+    def signal(self, event: Event, signal: str) -> None:
+        if self.c.runs(event.nodes[0], self.unit_of(event)):
+            self.c.run(event.nodes[0], "systemctl", "kill", f"--signal={signal}", self.unit_of(event))
 
     def kill(self, event: Event) -> None:
         if event.what == "corosync":
