@@ -2,6 +2,7 @@
 """Makes the cluster of a story, as its administrator would: corosync, Pacemaker, PostgreSQL, and a quorum device."""
 from __future__ import annotations
 
+import hashlib
 import re
 import shutil
 import subprocess
@@ -12,7 +13,8 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from client import ADDRESS, POSTGRES_PORT, Users
-from cluster import BUILD, CLIENTS, HERE, SECOND, START_SECONDS, TOP, Broken, Cluster, Machine, hosts_among, id_of, wait
+from cluster import (BUILD, CLIENTS, HERE, LAB, SECOND, START_SECONDS, TOP, Broken, Cluster, Machine, hosts_among,
+                     id_of, wait)
 from story import PROPERTIES
 
 DATA = "/var/lib/postgresql/data"
@@ -39,16 +41,8 @@ ExecStart=sleep {seconds}
 [Install]
 WantedBy=multi-user.target
 """
-AS_POSTGRES = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups")
-POSTGRES_SETTINGS = """
-listen_addresses = '*'
-shared_buffers = 4MB
-autovacuum = off
-wal_keep_size = 32MB
-wal_retrieve_retry_interval = 1s
-log_min_messages = fatal
-include '../node.conf'
-"""
+POSTGRES_SETTINGS = ("shared_buffers = 4MB", "autovacuum = off", "wal_retrieve_retry_interval = 1s",
+                     "log_min_messages = fatal")
 UNTIL_ALL_HAVE_JOINED = {"startup-fencing": "false", "stop-all-resources": "true"}
 # sbd gets no watchdog device. It ends its own machine with reboot(2), and the machine is a pid namespace.
 SBD_SETTINGS = """
@@ -89,12 +83,10 @@ def postgres_programs() -> Path:
 
 def empty_database(c: Cluster) -> bytes:
     """The archive of a database that was stopped cleanly. It is made only once."""
-    programs = postgres_programs()
-    archive = BUILD / f"outcomes-postgresql-{programs.parent.name}.tar"
+    recipe = hashlib.sha256((LAB / "lab-postgres").read_bytes()).hexdigest()[:12]
+    archive = BUILD / f"outcomes-postgresql-{postgres_programs().parent.name}-{recipe}.tar"
     if not archive.exists():
-        c.must(1, *AS_POSTGRES, "sh", "-ec", f"""cd /
-            {programs}/initdb --no-sync --auth=trust --wal-segsize=1 {DATA}
-            echo 'create table t (n bigint primary key)' | {programs}/postgres --single -D {DATA} postgres""")
+        c.must(1, "lab-postgres", "create")
         with tempfile.NamedTemporaryFile(dir=BUILD, delete=False) as file:
             subprocess.run([*c.inside(1), "tar", "-C", DATA, "-c", "."], stdout=file, check=True)
         Path(file.name).replace(archive)
@@ -108,17 +100,15 @@ def put_database(c: Cluster, node: int, archive: bytes) -> tuple[int, str]:
 
 def configure_replica(c: Cluster, node: int, port: int) -> None:
     hosts = ",".join(f"10.77.0.{n}" for n in c.story.nodes if n != node)
-    c.path(node, "/var/lib/postgresql/node.conf").write_text(
-        f"cluster_name = 'node{node}'\nprimary_conninfo = 'host={hosts} port={port} application_name=node{node} "
-        "connect_timeout=2 target_session_attrs=primary'\n")
+    conninfo = f"host={hosts} port={port} connect_timeout=2 target_session_attrs=primary"
+    c.must(node, "lab-postgres", "configure", conninfo, *POSTGRES_SETTINGS, f"fsync = {int(c.story.unflushed)}")
 
 
 def mend_replica(c: Cluster, node: int) -> None:
     """A database that is stopped reads the setting when it starts."""
-    pg_ctl = (*AS_POSTGRES, str(postgres_programs() / "pg_ctl"), "-D", DATA)
     configure_replica(c, node, POSTGRES_PORT)
-    if c.run(node, *pg_ctl, "status")[0] != PG_CTL_STOPPED:
-        c.must(node, *pg_ctl, "reload")
+    if c.run(node, "lab-postgres", "run", "pg_ctl status")[0] != PG_CTL_STOPPED:
+        c.must(node, "lab-postgres", "run", "pg_ctl reload")
 
 
 def install_database(c: Cluster, node: int, archive: bytes) -> None:
@@ -126,10 +116,6 @@ def install_database(c: Cluster, node: int, archive: bytes) -> None:
     if code != 0:
         raise Broken(f"no database on node{node}: {said}")
     configure_replica(c, node, CLOSED_PORT if node == c.story.broken else POSTGRES_PORT)
-    with open(c.path(node, f"{DATA}/postgresql.conf"), "a", encoding="utf-8") as file:
-        file.write(f"{POSTGRES_SETTINGS}fsync = {'on' if c.story.unflushed else 'off'}\n")
-    with open(c.path(node, f"{DATA}/pg_hba.conf"), "a", encoding="utf-8") as file:
-        file.write("host all all 10.77.0.0/24 trust\nhost replication all 10.77.0.0/24 trust\n")
 
 
 def copy_database(c: Cluster, primary: int, node: int) -> None:
@@ -143,12 +129,10 @@ def copy_database(c: Cluster, primary: int, node: int) -> None:
 
 def recover_database(c: Cluster, node: int) -> None:
     """PAF fails to stop a database that has crashed if the node has no quorum yet. So it is first stopped cleanly."""
-    programs = postgres_programs()
-    c.run(node, *AS_POSTGRES, "env", f"PGDATA={DATA}", "sh", "-c", f"""cd /
-        {programs}/pg_controldata | grep -q 'state: *shut down' && exit
+    c.run(node, "lab-postgres", "run", f"""pg_controldata | grep -q 'state: *shut down' && exit
         rm -f {DATA}/postmaster.pid
-        [ -e {DATA}/standby.signal ] || exec {programs}/postgres --single postgres
-        {programs}/pg_ctl -w -l /dev/null start && {programs}/pg_ctl -w stop""")
+        [ -e {DATA}/standby.signal ] || exec postgres --single postgres
+        pg_ctl -w -l /dev/null start && pg_ctl -w stop""")
 
 
 def section(name: str, *lines: str) -> str:
