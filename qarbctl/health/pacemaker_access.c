@@ -53,6 +53,7 @@ struct kept_answer {
 	char *text; /* this and root are nullptr if the program has failed */
 	xmlNode *root;
 	bool hangs; /* the program has used up its time */
+	time_t asked_at;
 	uint64_t keep_until_ms;
 	struct ring_id ring;
 };
@@ -68,6 +69,7 @@ static void renew(const struct health *h, struct kept_answer *a, char *(*ask)(ui
 	free(a->text);
 	cibxml_free(a->root);
 	a->ring = h->s->arb.view.ring;
+	a->asked_at = time(nullptr);
 	a->text = ask(health_wait_ms(h));
 	a->root = a->text != nullptr ? cibxml_parse(a->text) : nullptr;
 	a->hangs = a->text == nullptr && clock_now_ms() >= now_ms + health_wait_ms(h);
@@ -88,6 +90,11 @@ const xmlNode *health_cib_root(void)
 uint64_t health_cib_digest(void)
 {
 	return cib.text != nullptr ? cibsimulate_digest_cib(cib.text, cib.root) : 0;
+}
+
+time_t health_cib_read_at(void)
+{
+	return cib.asked_at;
 }
 
 bool health_cib_hangs(void)

@@ -31,10 +31,20 @@ struct cibloss_causes {
 	} cause[CIBOBSTACLE_PICKS_MAX];
 };
 
+/* The copies that would be promoted. The caller frees the items. */
+struct cibloss_successors {
+	size_t count;
+	struct cibloss_successor {
+		char rsc[CIBSERVICES_ID_SIZE]; /* the primitive */
+		char node[CIBSERVICES_ID_SIZE];
+	} *item;
+};
+
 struct cibloss_question {
 	struct members nodes; /* they are lost together */
 	enum cibscore_copies copies;
-	struct cibloss_causes *causes; /* out, or nullptr: they take more simulations */
+	struct cibloss_causes *causes;	       /* out, or nullptr: they take more simulations */
+	struct cibloss_successors *successors; /* out, or nullptr; it must be empty */
 };
 
 /* It has no pointers, so it can be sent through a pipe. */

@@ -83,7 +83,7 @@ static bool cibscore_loses_data(const struct cibrunning *live, const struct cibs
 	       !cibrunning_is_member(cibservices_child_with(c->status, "node_state", "id", id));
 }
 
-static long long cibscore_copy_count(const struct cibservices_cluster *c, const xmlNode *rsc)
+long long cibscore_copy_count(const struct cibservices_cluster *c, const xmlNode *rsc)
 {
 	const xmlNode *top = cibservices_clone_of(rsc), *container = cibservices_container(top);
 	long long promoted = cibvalue_number(cibxml_attribute(container, "promoted-max"), 1);
@@ -93,8 +93,7 @@ static long long cibscore_copy_count(const struct cibservices_cluster *c, const 
 	return cibvalue_number(cibservices_meta(c, top, "clone-max"), c->node_count);
 }
 
-/* Does a copy get its score only when the promoted one is gone? */
-static bool cibscore_comes_late(const struct cibservices_cluster *c, const xmlNode *rsc)
+bool cibscore_comes_late(const struct cibservices_cluster *c, const xmlNode *rsc)
 {
 	const char *drbd_drops_score = cibxml_setting(
 		c->ids, rsc, "instance_attributes", "remove_master_score_if_peer_primary", nullptr);

@@ -25,6 +25,10 @@ uint64_t cibscore_lag_ms(const struct cibrunning *live, const xmlNode *rsc);
 bool cibscore_allow(const struct cibservices_cluster *c, const xmlNode *rsc);
 /* Does the CIB in this file have a score in its configuration, where PAF keeps them? */
 bool cibscore_any_is_permanent(const char *path);
+/* returns: how many instances of a primitive are to run. */
+long long cibscore_copy_count(const struct cibservices_cluster *c, const xmlNode *rsc);
+/* Does a copy get its score only when the promoted one is gone? */
+bool cibscore_comes_late(const struct cibservices_cluster *c, const xmlNode *rsc);
 bool cibscore_is_drbd(const struct cibservices_cluster *c, const xmlNode *rsc);
 /* A DRBD primary whose disk has failed or is being resynchronised works with the data of a peer.
  * in: primary, a node_state. returns: the node_state of the only such peer, or nullptr. */

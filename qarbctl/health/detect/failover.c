@@ -9,6 +9,7 @@
 struct node_answer {
 	struct cibloss loss;
 	struct cibloss_causes causes;
+	struct cibloss_successors successors;
 };
 
 /* The answers for one CIB and one state of DRBD. `monitor` asks each second. */
@@ -52,10 +53,13 @@ static uint64_t ban_missing(const struct health *h, const struct cibservices_clu
 static void ask_about_each(struct cibloss_cluster *cluster, const struct members *nodes)
 {
 	for (uint32_t k = 0; k < nodes->count; k++) {
-		struct cibloss_question q = { .causes = &answers.node[k].causes };
+		struct node_answer *a = &answers.node[k];
+		struct cibloss_question q = { .causes = &a->causes, .successors = &a->successors };
 
+		free(a->successors.item);
+		a->successors = (struct cibloss_successors){};
 		(void)members_add(&q.nodes, nodes->node_id[k]);
-		answers.node[k].loss = cibloss_of(cluster, &q);
+		a->loss = cibloss_of(cluster, &q);
 	}
 }
 
@@ -154,9 +158,19 @@ static struct members nodes_in_question(const struct health *h)
 	return nodes;
 }
 
+/* returns: nullptr if the scheduler was not asked about this node, or has not answered. */
+static const struct cibloss_successors *successors_of(const struct health_node *n)
+{
+	for (uint32_t k = 0; k < answers.asked.count; k++)
+		if (answers.asked.node_id[k] == n->node_id && answers.node[k].loss.known)
+			return &answers.node[k].successors;
+	return nullptr;
+}
+
 static void check_cib(struct health *h, const char *cib, const struct members *nodes)
 {
 	uint64_t missing = ban_missing(h, nullptr);
+	const struct cibrunning *live;
 
 	/* The nodes seldom have news, so the scheduler works while they do. */
 	renew_answers(h, cib, nodes);
@@ -170,6 +184,10 @@ static void check_cib(struct health *h, const char *cib, const struct members *n
 		FOR_EACH_SLOT (i, h->members)
 			if (h->node[i].node_id == nodes->node_id[k])
 				check_node(h, i, &answers.node[k]);
+	/* Time confirms a copy without any change of the CIB, so this part is not kept. */
+	live = &scheduler_cluster(cib)->live;
+	FOR_EACH_SLOT (i, h->members)
+		detect_copies(h, live, &h->node[i], successors_of(&h->node[i]));
 }
 
 void detect_failover(struct health *h)
