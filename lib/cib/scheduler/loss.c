@@ -191,8 +191,8 @@ static bool cibloss_is_promoted_on(const struct cibrunning *a, const char *id, c
 	return false;
 }
 
-static void cibloss_list_successors(const struct cibrunning *live, const struct cibrunning *after,
-				    struct cibloss_successors *all)
+void cibloss_list_successors(const struct cibrunning *live, const struct cibrunning *after,
+			     struct cibloss_successors *all)
 {
 	for (CIBRUNNING_EACH(i, after)) {
 		const char *node = cibxml_attribute(i->state, "uname");

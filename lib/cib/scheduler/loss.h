@@ -71,6 +71,9 @@ void cibloss_close(struct cibloss_cluster *l);
  * returns: as cibdrbd_mark_stale(). */
 uint64_t cibloss_ask_drbd(struct cibloss_cluster *l, uint32_t own_node_id);
 struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_question *q);
+/* Add the instances that are promoted only in `after`. */
+void cibloss_list_successors(const struct cibrunning *live, const struct cibrunning *after,
+			     struct cibloss_successors *all);
 /* Fill l->settled, unless a question has done that. */
 void cibloss_settle(struct cibloss_cluster *l);
 /* Simulate transitions on a copy of the CIB, which the caller may have edited, until they no longer
