@@ -13,10 +13,10 @@
  * the waits and warnings that any of these can cause.
  */
 static void (*const detectors[])(struct health *) = {
-	detect_nodes,		detect_arbiters,   detect_unfinished_change,
-	detect_nodes_off,	detect_fencing,	   detect_pacemaker,
-	detect_hangs,		detect_vote_waits, detect_settings,
-	detect_status_warnings, detect_slow_line,  detect_rest,
+	detect_strangers,  detect_nodes,    detect_arbiters,	    detect_unfinished_change,
+	detect_nodes_off,  detect_fencing,  detect_pacemaker,	    detect_hangs,
+	detect_vote_waits, detect_settings, detect_status_warnings, detect_slow_line,
+	detect_rest,
 };
 /*
  * These ask other programs, and find h->verdict as the first table has left it. Facts come before
@@ -95,6 +95,10 @@ static void survey_node(struct health_node *n, uint32_t i)
 	(void)snprintf(n->name, NAME_SIZE, "%s", status_node_called(h->s, n->node_id));
 	for (uint32_t k = 0; k < a->arbiter_count; k++)
 		survey_arbiter(n, k);
+	if ((h->s->strange_nodes & slot_bit(i)) != 0) {
+		n->elsewhere = all;
+		n->reached = n->lost = 0;
+	}
 	if (n->node_id == a->node_id) {
 		h->self = slot_bit(i);
 		h->this_node = n;

@@ -33,6 +33,8 @@ static bool ring_is_too_small(const struct ipc_status *s)
 
 const char *status_vote_reason(const struct ipc_status *s)
 {
+	if (s->withholds_vote)
+		return "another node uses another arbiter";
 	if (s->arb.reason == REASON_SYNC_TIMEOUT && ring_is_too_small(s))
 		return "with ffsplit, the members need half of all votes";
 	if (s->arb.alone && status_has_vote(s))

@@ -149,6 +149,10 @@
 	  "Why Pacemaker's configuration lets no node that hangs be evicted, as free text, or empty.") \
 	X(MEMBER, 24, 14, bool, fencing_leaves_running) /* see fences_first_leaves_running() */ \
 	X(TEXT, 25, 15, sbd_cure, IPCWIRE_TEXT_SIZE) /* see sbd_cover_is_lacking() */ \
+	X(MEMBER, 55, 16, uint64_t, strange_nodes) /* they use another arbiter; a bit for each of node[] */ \
+	X(MEMBER, 56, 16, uint64_t, yielding_nodes) /* those of them that have given up their vote */ \
+	X(MEMBER, 57, 16, bool, yields_vote) /* this node has done that */ \
+	X(MEMBER, 58, 16, bool, withholds_vote) /* for that reason, or because one of them votes */ \
 	X(NESTED, 11, 5, struct arb_status arb, walk_arb(l, &r->arb)) \
 	X(NESTED, 12, 5, struct ipc_disk disk[ARBITERS_MAX], \
 	  walk_devices(l, r->disk, r->arb.arbiter_count))

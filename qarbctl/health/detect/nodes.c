@@ -289,7 +289,7 @@ void detect_nodes(struct health *h)
 					      : "uses another arbiter";
 			id = member ? PROBLEM_NONE : PROBLEM_NODE_ABSENT;
 		}
-		if (id == PROBLEM_NO_VOTE && has_lost_to_missing(h))
+		if (id == PROBLEM_NO_VOTE && (has_lost_to_missing(h) || h->s->withholds_vote))
 			continue;
 		/* Without corosync this node knows nothing about the membership. */
 		if (id != PROBLEM_NONE && status_has_corosync(h->s))
