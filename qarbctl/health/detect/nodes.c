@@ -205,7 +205,13 @@ static void raise_for_node(struct health *h, const struct health_node *n, enum p
 		verdict_count_without(h, slot_bit((uint8_t)(n - h->node)));
 }
 
-/* The advice for these two problems is a command on a node that runs. */
+/* These problems come from a slot, which cannot show a fencing. */
+static bool is_outdated_by_fencing(enum problem_id id)
+{
+	return id == PROBLEM_NODE_LEFT || id == PROBLEM_PEER_WITHOUT_COROSYNC ||
+	       id == PROBLEM_NODE_DOWN;
+}
+
 void health_note_fenced(struct health *h, struct health_node *n, uint64_t ago_ms)
 {
 	const struct problem_facts facts = { .node = n, .what = notes[PROBLEM_NODE_FENCED] };
@@ -213,8 +219,7 @@ void health_note_fenced(struct health *h, struct health_node *n, uint64_t ago_ms
 	if (n->peer->silent_ms == UINT64_MAX || n->peer->silent_ms < ago_ms)
 		return;
 	for (struct problem **p = h->problems; p < h->problems + h->problem_count; p++) {
-		if ((*p)->node != n ||
-		    ((*p)->id != PROBLEM_NODE_LEFT && (*p)->id != PROBLEM_PEER_WITHOUT_COROSYNC))
+		if ((*p)->node != n || !is_outdated_by_fencing((*p)->id))
 			continue;
 		n->note = facts.what;
 		problem_replace(h, *p, PROBLEM_NODE_FENCED, &facts);
