@@ -261,11 +261,14 @@ void __wrap_inquiry_ask(struct health *)
 /* What cibadmin answers. */
 static const char *cluster_cib = "<cib><configuration/><status/></cib>";
 
+static unsigned int cluster_cib_fetches;
+
 char *__wrap_crmcheck_cib(uint32_t timeout_ms);
 
 char *__wrap_crmcheck_cib(uint32_t timeout_ms)
 {
 	assert_in_range(timeout_ms, 1, 5000);
+	cluster_cib_fetches++;
 	return strdup(cluster_cib);
 }
 

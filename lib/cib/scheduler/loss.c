@@ -276,8 +276,19 @@ void cibloss_advance(struct cibloss_cluster *l, struct cibrunning *a)
 			break;
 }
 
+void cibloss_assume_settled(struct cibloss_cluster *l)
+{
+	if (l->settled.cib != nullptr || l->failure != nullptr)
+		return;
+	cibrunning_open(&l->settled, cibxml_copy(l->live.cib));
+	l->is_assumed = true;
+}
+
 void cibloss_settle(struct cibloss_cluster *l)
 {
+	if (l->is_assumed)
+		cibrunning_close(&l->settled);
+	l->is_assumed = false;
 	if (l->settled.cib != nullptr || l->failure != nullptr)
 		return;
 	if (cibxml_child(cibxml_child(l->live.c.configuration, "resources"), nullptr) == nullptr)
@@ -449,11 +460,15 @@ struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_questi
 		q->causes->count = 0;
 	if (l->live.c.status == nullptr)
 		return cibloss_unknown(l, q);
-	cibloss_settle(l);
+	if (!l->is_assumed)
+		cibloss_settle(l);
 	if (!cibloss_runs_on(&l->live, &q->nodes, ROLE_STARTED) &&
 	    !cibloss_runs_on(&l->settled, &q->nodes, ROLE_STARTED))
 		return r;
-	if (l->settled.cib != nullptr && cibloss_recover(l, q, &no_obstacle, &after)) {
+	if (l->settled.cib != nullptr && cibloss_recover(l, q, &no_obstacle, &after) &&
+	    !cibloss_all_recover(l, &after))
+		cibloss_settle(l);
+	if (l->settled.cib != nullptr && after.cib != nullptr) {
 		struct suspects s = cibloss_list(l, &after);
 
 		cibloss_count(l, q, &after, &r);

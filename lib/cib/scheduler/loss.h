@@ -17,6 +17,7 @@ enum { CIBLOSS_FAILURE_SIZE = 48, CIBLOSS_NAMES_SIZE = 256 };
 struct cibloss_cluster {
 	struct cibrunning live;
 	struct cibrunning settled; /* empty before the first question */
+	bool is_assumed;	   /* `settled` is only a copy of `live` */
 	uint64_t deadline_ms;
 	const char *failure; /* why a simulation has failed, or nullptr */
 };
@@ -74,6 +75,9 @@ struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_questi
 /* Add the instances that are promoted only in `after`. */
 void cibloss_list_successors(const struct cibrunning *live, const struct cibrunning *after,
 			     struct cibloss_successors *all);
+/* Spare a simulation, if the caller knows that each enabled service runs. A question still makes it
+ * before it answers that a service would stay down. */
+void cibloss_assume_settled(struct cibloss_cluster *l);
 /* Fill l->settled, unless a question has done that. */
 void cibloss_settle(struct cibloss_cluster *l);
 /* Simulate transitions on a copy of the CIB, which the caller may have edited, until they no longer
