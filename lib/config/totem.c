@@ -147,9 +147,5 @@ const char *config_totem(const struct config_items *items, struct config *c,
 
 uint32_t config_total_votes(const struct config *c)
 {
-	uint32_t total = 0;
-
-	for (uint32_t i = 0; i < c->nodes.count; i++)
-		total += c->nodes.votes[i];
-	return total;
+	return nodelist_total_votes(&c->nodes);
 }

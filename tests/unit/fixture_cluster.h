@@ -232,6 +232,7 @@ static inline void cluster_ask(struct lab *l, uint32_t i, uint32_t version)
 
 	ask(l, i, IPC_STATUS);
 	(void)snprintf(s->cluster_name, NAME_SIZE, "web");
+	s->device_votes = shape.algorithm == ALGORITHM_FFSPLIT ? 1 : 0;
 	for (uint32_t k = 0; k < shape.nodes; k++)
 		(void)snprintf(s->node[k].name, NAME_SIZE, "node%u", k + 1);
 	for (uint32_t k = 0; k < shape.arbiters; k++) {
