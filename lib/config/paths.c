@@ -95,6 +95,24 @@ bool paths_same_network(const void *a, const void *b, const void *mask)
 	return true;
 }
 
+const char *paths_interface_of_network(const struct ifaddrs *all, const void *address)
+{
+	uint8_t longest[sizeof(struct in6_addr)] = {};
+	const char *name = nullptr;
+
+	for (const struct ifaddrs *i = all; i != nullptr; i = i->ifa_next) {
+		uint8_t mask[sizeof(longest)] = {};
+
+		(void)paths_address(i->ifa_netmask, mask);
+		if (paths_same_network(i->ifa_addr, address, i->ifa_netmask) &&
+		    memcmp(mask, longest, sizeof(mask)) > 0) {
+			memcpy(longest, mask, sizeof(mask));
+			name = i->ifa_name;
+		}
+	}
+	return name;
+}
+
 bool paths_same_interface(const char *a, const char *b)
 {
 	size_t size = strcspn(a, ":");

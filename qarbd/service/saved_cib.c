@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Publishes whether Pacemaker fences first, has promoted roles, and how long it waits for sbd.
+ * It also publishes the service addresses.
  * Pacemaker replaces its saved CIB atomically after each change of the configuration, until a write
  * fails. This one source serves at boot, and without a fence bridge.
  */
@@ -35,7 +36,19 @@ static bool is_same_file(const struct stat *a, const struct stat *b)
 	       a->st_ctim.tv_sec == b->st_ctim.tv_sec && a->st_ctim.tv_nsec == b->st_ctim.tv_nsec;
 }
 
-static void saved_cib_update(struct saved_cib *w)
+static void publish_addresses(struct shm *m)
+{
+	struct service_addresses now, before = {};
+
+	service_addresses_read(FENCES_FIRST_SAVED, &now);
+	(void)LATEST_GET(&m->addresses, &before);
+	if (memcmp(&now, &before, sizeof(now)) == 0)
+		return;
+	LATEST_PUT(&m->addresses, &now);
+	shm_wake(m, PROC_CHECKS);
+}
+
+static void saved_cib_update(struct saved_cib *w, struct shm *m)
 {
 	struct stat file = {};
 
@@ -50,6 +63,7 @@ static void saved_cib_update(struct saved_cib *w)
 		return;
 	w->file = file;
 	w->result = fences_first_decide(FENCES_FIRST_SAVED);
+	publish_addresses(m);
 	/* A disk of sbd may hang, so it is tried again only at such rare moments. */
 	if (w->sbd.watchdog_s == 0)
 		w->sbd_pid = (struct stat){};
@@ -95,7 +109,7 @@ static void *saved_cib_run(void *user)
 	for (;;) {
 		shm_drain(wake.fd);
 		last_record_follow(m, STATE_DIR);
-		saved_cib_update(&w);
+		saved_cib_update(&w, m);
 		publish_fact(m, &m->fences_first, w.result.fences_first);
 		publish_fact(m, &m->leaves_running, w.result.leaves_running);
 		publish_fact(m, &m->lacks_roles, !w.result.has_roles);
