@@ -17,7 +17,7 @@ static void (*const detectors[])(struct health *) = {
 	detect_strangers,  detect_nodes,    detect_arbiters,	    detect_unfinished_change,
 	detect_nodes_off,  detect_fencing,  detect_pacemaker,	    detect_hangs,
 	detect_vote_waits, detect_settings, detect_status_warnings, detect_slow_line,
-	detect_rest,
+	detect_rest,	   detect_network,
 };
 /*
  * These ask other programs, and find h->verdict as the first table has left it. Facts come before

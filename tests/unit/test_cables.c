@@ -236,6 +236,34 @@ static void the_cables_count_only_in_a_ring_of_two(void **)
 	AFTER("link set port2 up", UNPLUGGED);
 }
 
+static const char *lost_card_after(const char *commands, const char *wanted)
+{
+	static struct shm_lost_card lost;
+
+	ip(commands);
+	for (int waits = 0; waits < 30; waits++) {
+		cables_round(&cables, m, now_ms);
+		(void)LATEST_GET(&m->lost_card, &lost);
+		if (strcmp(lost.address, wanted) == 0)
+			break;
+		(void)poll(nullptr, 0, 100);
+	}
+	assert_string_equal(lost.address, wanted);
+	return lost.name;
+}
+
+static void a_lost_card_is_reported_although_corosync_has_its_link(void **)
+{
+	begin(IP("203.0.113.9", NIC("missing")) ON_ETH1);
+	for (int i = 0; i < 2; i++) {
+		assert_string_equal(lost_card_after("link set port1 down", "198.51.100.9"), "eth1");
+		/* As after a boot without that cable. */
+		(void)use_resources(ON_ETH1);
+		assert_string_equal(lost_card_after("link set lo up", "198.51.100.9"), "eth1");
+		assert_string_equal(lost_card_after("link set port1 up", ""), "");
+	}
+}
+
 static void one_unknown_address_hides_all(void **)
 {
 	static const struct {
@@ -355,6 +383,8 @@ int main(void)
 		cmocka_unit_test_teardown(
 			an_address_on_the_loopback_interface_may_be_reached_by_any_card, end),
 		cmocka_unit_test_teardown(the_cables_count_only_in_a_ring_of_two, end),
+		cmocka_unit_test_teardown(a_lost_card_is_reported_although_corosync_has_its_link,
+					  end),
 		cmocka_unit_test_teardown(one_link_of_two_is_enough, end),
 		cmocka_unit_test_teardown(a_link_that_is_unknown_or_routed_is_never_down, end),
 		cmocka_unit_test_teardown(ipv6_counts_alike, end),

@@ -153,6 +153,8 @@
 	X(MEMBER, 56, 16, uint64_t, yielding_nodes) /* those of them that have given up their vote */ \
 	X(MEMBER, 57, 16, bool, yields_vote) /* this node has done that */ \
 	X(MEMBER, 58, 16, bool, withholds_vote) /* for that reason, or because one of them votes */ \
+	X(TEXT, 45, 16, lost_card, NAME_SIZE) /* of a service address; empty: none is lost */ \
+	X(TEXT, 46, 16, lost_card_address, NAME_SIZE) \
 	X(NESTED, 11, 5, struct arb_status arb, walk_arb(l, &r->arb)) \
 	X(NESTED, 12, 5, struct ipc_disk disk[ARBITERS_MAX], \
 	  walk_devices(l, r->disk, r->arb.arbiter_count))

@@ -107,6 +107,7 @@ void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct con
 	struct shm_trouble watchdog;
 	struct fences_first fence = { .reason = "the saved CIB has not been read yet" };
 	struct sbd_times sbd;
+	struct shm_lost_card card = {};
 
 	(void)LATEST_GET(&m->fences_first_reason, &fence);
 	s->fences_first = fence.fences_first;
@@ -134,6 +135,9 @@ void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct con
 	s->evict_is_set = config->evict_is_set;
 	ipc_hang_status(m, &s->arb.evict);
 	fill_fitness(m, s);
+	(void)LATEST_GET(&m->lost_card, &card);
+	memcpy(s->lost_card, card.name, sizeof(s->lost_card));
+	memcpy(s->lost_card_address, card.address, sizeof(s->lost_card_address));
 	s->device_votes = config->device_votes;
 	s->node_count = config->nodes.count;
 	for (uint32_t i = 0; i < config->nodes.count; i++) {
