@@ -3,6 +3,7 @@
 #ifndef QARB_TESTS_FIXTURE_CHANGE_PROGRAMS_H
 #define QARB_TESTS_FIXTURE_CHANGE_PROGRAMS_H
 
+#include "cib/addresses.h"
 #include "sys/parkmark.h"
 #include "config/corosync_conf.h"
 #include "fixture_change_ssh.h"
@@ -73,6 +74,13 @@ static inline void mock_program(const char *const argv[])
 	mock_audit();
 }
 
+void __wrap_service_addresses_read(const char *path, struct service_addresses *all);
+
+void __wrap_service_addresses_read(const char *, struct service_addresses *all)
+{
+	all->count = mock->no_address ? 0 : 1;
+}
+
 static inline int mock_list(const char *directory, char **output)
 {
 	const char *names = "";
@@ -139,6 +147,7 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		{ "cibadmin --query --scope", mock->cib != nullptr,
 		  mock->cib != nullptr ? mock->cib : "" },
 		{ "corosync -t", true, "" },
+		{ "systemd-detect-virt", mock->is_guest, "" },
 		{ "cibadmin", mock->agents, "" },
 		{ "corosync-quorumtool -l", true,
 		  mock->vote_list != nullptr ? mock->vote_list : "" },

@@ -8,6 +8,7 @@
 #include "model/kind.h"
 #include "qarbctl/change/plan/gains_and_costs.h"
 #include "qarbctl/change/plan/expected_times.h"
+#include "qarbctl/change/plan/unseen_uplink.h"
 #include "qarbctl/status/text.h"
 
 static void print_device(const struct job *job)
@@ -134,7 +135,8 @@ static const char *side_unreachable(const struct side *s)
 
 	if (s->policy == nullptr)
 		return "can win a split";
-	if (gateway == nullptr && s->policy->workload && s->file->config.heuristics.count == 0)
+	if (gateway == nullptr && unseen_uplink_cables_count(&s->file->config) &&
+	    unseen_uplink_reason() == nullptr)
 		return "loses, if it is unplugged";
 	if (gateway == nullptr)
 		return "can win a split";

@@ -4,6 +4,7 @@
 #include "cib/fencing/fences_first.h"
 #include "config/sbd_cover.h"
 #include "model/kind.h"
+#include "qarbctl/change/plan/unseen_uplink.h"
 #include "qarbctl/predict/times.h"
 #include "rules/cutoff.h"
 
@@ -257,6 +258,16 @@ static void print_long_token(const struct node_file *file)
 			token_ms, usual_ms);
 }
 
+static void print_unseen_uplink(const struct config *c)
+{
+	const char *reason = unseen_uplink_cables_count(c) ? unseen_uplink_reason() : nullptr;
+
+	if (reason != nullptr)
+		(void)printf("note: a node that no client reaches can win a split: %s.\n"
+			     "  To let a ping decide, run afterwards: qarbctl set gateway=auto\n",
+			     reason);
+}
+
 static void print_qnetd_wait(const struct policy *p)
 {
 	(void)printf(
@@ -297,6 +308,8 @@ void gains_and_costs_print_advice(const struct job *job)
 		return;
 	}
 	print_long_token(&job->after);
+	if (job->before.device != NODE_QARB)
+		print_unseen_uplink(new);
 	if (new->policy.cold_start == COLD_START_LAST && policy_has_slots(&new->policy))
 		(void)puts("note: with shared data, a wait at boot gains nothing. Run afterwards: "
 			   "qarbctl set cold_start=any");
