@@ -102,7 +102,7 @@ static inline int mock_cmap(char **output)
 	struct corosync_conf_reader in = corosync_conf_begin(text, strlen(text), &items);
 
 	while (corosync_conf_next(&in))
-		if (in.mark == ':')
+		if (in.mark == ':' && config_find(&items, in.path) != nullptr)
 			lines = text_make("%s%s (str) = %s\n", lines, in.path,
 					  config_find(&items, in.path));
 	return mock_answer(output,
