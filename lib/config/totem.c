@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/number.h"
+#include "config/knet.h"
 #include "config/parser.h"
 
 /* returns: whether the node has a valid id. */
@@ -130,6 +131,7 @@ void config_take_totem(struct config_parser *p)
 					       policy->token_ms + policy->token_ms / 5);
 	policy->consensus_ms = config_value_or(p, KEY_runtime_consensus, policy->consensus_ms);
 	policy->heartbeat_ms = config_heartbeat_ms(p->items, policy->token_ms);
+	p->c->links = knet_worst_times(p->items, policy->token_ms);
 }
 
 const char *config_totem(const struct config_items *items, struct config *c,

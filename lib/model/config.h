@@ -88,6 +88,12 @@ static inline uint32_t nodelist_find(const struct nodelist *nodes, uint32_t node
 	return i;
 }
 
+/* What knet's timers mean for a silence of the other node. Both are 0 if they are not known. */
+struct link_times {
+	uint32_t kept_ms;   /* a link stays up for at least this long */
+	uint32_t return_ms; /* afterwards, one that went down is up within this time */
+};
+
 /* The part of the configuration that the core needs. */
 struct policy {
 #define POLICY(type, member, ...) typeof(type) member;

@@ -54,7 +54,9 @@ static inline void mock_program(const char *const argv[])
 
 	if (strcmp(argv[0], "systemctl") == 0 && argv[2] != nullptr)
 		mock_systemctl(n, argv[1], argv[2]);
-	if (strcmp(argv[0], "crm_attribute") == 0)
+	if (strcmp(argv[0], "crm_attribute") == 0 && strcmp(argv[2], "transition-delay") == 0)
+		(void)strcpy(mock->delay, argv[4] != nullptr ? argv[4] : "");
+	else if (strcmp(argv[0], "crm_attribute") == 0)
 		*(strcmp(argv[2], "maintenance-mode") == 0
 			  ? &mock->maintenance
 			  : &mock->mark) = strcmp(argv[3], "--update") == 0;
@@ -137,6 +139,9 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		const char *answer;
 	} queries[] = {
 		{ "crm_node", true, "1 node1 member\n2 node2 member\n" },
+		{ "crm_attribute --query --quiet --default=unset --name transition-delay",
+		  !mock->pacemaker_stopped,
+		  mock->delay[0] != 0 ? text_make("%s\n", mock->delay) : "unset\n" },
 		{ "crm_attribute --query --quiet --default=unset", true, "unset\n" },
 		{ "crm_attribute --query --name", mock->mark, "" },
 		{ "crm_attribute --query --quiet --default=0 --name stonith-watchdog-timeout",

@@ -118,7 +118,9 @@ static void set_adds_a_section_that_remove_takes_away(void **)
 	demand(run(undo, "--yes") == 0 && !loaded("qarb") && program_is(true));
 	demand(run(set, "--yes", "workload=auto") == 0 && run(set, "--yes", "workload=") == 0);
 	demand(node_same(mock->node[1].loaded, pair));
-	demand(run(timing, "--apply", "--yes") == 0 && !loaded("timeout"));
+	demand(run(timing, "--apply", "--yes") == 0 && !loaded(" timeout") &&
+	       !loaded("sync_timeout"));
+	demand(loaded("knet_ping_interval: 200") && run(undo, "--yes") == 0);
 	demand(run(set, "--yes", "witness=w1") == COMMAND_FAILED && said("setup ARBITER"));
 	demand(run(arbiter, "add", "witness:w1") == COMMAND_FAILED && said("setup ARBITER"));
 	demand(run(set, "--yes", "workload=auto") == 0 && run(remove, "--yes") == 0);

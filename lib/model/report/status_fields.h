@@ -155,6 +155,8 @@
 	X(MEMBER, 58, 16, bool, withholds_vote) /* for that reason, or because one of them votes */ \
 	X(TEXT, 45, 16, lost_card, NAME_SIZE) /* of a service address; empty: none is lost */ \
 	X(TEXT, 46, 16, lost_card_address, NAME_SIZE) \
+	X(MEMBER, 47, 16, uint32_t, link_kept_ms) /* this and the next: struct link_times */ \
+	X(MEMBER, 48, 16, uint32_t, link_return_ms) \
 	X(NESTED, 11, 5, struct arb_status arb, walk_arb(l, &r->arb)) \
 	X(NESTED, 12, 5, struct ipc_disk disk[ARBITERS_MAX], \
 	  walk_devices(l, r->disk, r->arb.arbiter_count))

@@ -91,7 +91,7 @@ static void side_read(struct side *s, const struct node_file *file,
 	s->policy = file->device == NODE_QARB ? &file->config.policy : nullptr;
 	s->fence = *fence;
 	conf_begin(&s->conf, file->text);
-	s->outlook = (struct expected_times){};
+	s->outlook = (struct expected_times){ .links = file->cluster.links };
 	if (s->policy != nullptr)
 		s->outlook = expected_times_of_file(&s->conf.items, &file->config, &ignored);
 }

@@ -254,8 +254,8 @@ static void print_long_token(const struct node_file *file)
 	if (token_ms > usual_ms)
 		(void)printf(
 			"note: Corosync's token of %u ms makes every failover slow. To see what a\n"
-			"  shorter one gives, run afterwards: qarbctl timing --token=%u\n",
-			token_ms, usual_ms);
+			"  shorter one gives, run afterwards: qarbctl timing --tolerate=3\n",
+			token_ms);
 }
 
 static void print_unseen_uplink(const struct config *c)

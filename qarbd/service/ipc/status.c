@@ -138,6 +138,8 @@ void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct con
 	(void)LATEST_GET(&m->lost_card, &card);
 	memcpy(s->lost_card, card.name, sizeof(s->lost_card));
 	memcpy(s->lost_card_address, card.address, sizeof(s->lost_card_address));
+	s->link_kept_ms = config->links.kept_ms;
+	s->link_return_ms = config->links.return_ms;
 	s->device_votes = config->device_votes;
 	s->node_count = config->nodes.count;
 	for (uint32_t i = 0; i < config->nodes.count; i++) {

@@ -69,7 +69,7 @@ make_database() {
 	step "it gets the template" load_template
 	step "node1 is promoted" within 120 is_primary node1
 	step "qarb becomes the quorum device" change setup "$@"
-	step "the token becomes 1000" change timing --apply --token=1000
+	step "the cluster tolerates one second" change timing --apply --tolerate=1
 	step "the cluster does not start at boot" both on systemctl disable corosync corosync-qdevice pacemaker
 	step "the client gets an address" ip addr add 10.77.0.250/24 dev switch0
 }
