@@ -40,7 +40,7 @@ bool status_is_granted(const struct ipc_status *s);
 /* A lone node that may have older data does not log in to a qnetd, so it knows nothing of it. */
 static inline bool status_is_unasked(const struct ipc_status *s)
 {
-	return s->arb.policy.qnetd && s->arb.reason == REASON_COLD_START;
+	return !policy_has_slots(&s->arb.policy) && s->arb.reason == REASON_COLD_START;
 }
 /* For a text that also has the ID. returns: "-" for a node without a name. */
 const char *status_node_name(const struct ipc_status *s, uint32_t node_id);
