@@ -162,7 +162,7 @@ static void test_a_wrong_key_is_named(void **state)
 		{ EXEC "mode", "always", "off, on, sync" },
 		{ QARB "tie_breaker", "highest", "section net" },
 		{ QARB "evict_on_score", "on", "qarbctl setup witness:" },
-		{ QARB "cold_start", "last", "qarbctl setup witness:" },
+		{ QARB "cold_start", "all", "qarbctl setup witness:" },
 		{ QARB "end_consensus", "on", "qarbctl setup witness:" },
 		{ QARB "on_loss", "reboot", "qarbctl setup witness:" },
 		{ QARB "watchdog", "/dev/watchdog", "qarbctl setup witness:" },
