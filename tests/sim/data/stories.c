@@ -66,6 +66,9 @@ const struct data_story data_stories[] = {
 	{ "a_record_goes_first", QNETD, 2, {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, READ_ONLY, 60), UNTIL(all_have_joined), WAIT(3),
 		GETS(PRIMARY, NO_POWER, 150), WAIT(120), GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(150) } },
+	{ "the_last_node_has_no_heir", QNETD, 2, {
+		STANDBY_IS_AWAY(40), GETS(PRIMARY, READ_ONLY, 60), UNTIL(all_have_joined), WAIT(3),
+		GETS(PRIMARY, NO_POWER, 150), WAIT(120), GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(150) } },
 	{ "a_record_that_stays_is_disowned", QNETD, 2, {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, READ_ONLY, FOR_GOOD), WAIT(70),
 		GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(250) } },
