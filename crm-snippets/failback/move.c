@@ -11,6 +11,11 @@
 
 enum { MOVE_POLL_MS = 200 };
 
+struct move {
+	const struct failback *b;
+	struct failback_watch seen;
+};
+
 static volatile sig_atomic_t move_suspended;
 
 static void on_continue(int signal)
@@ -25,112 +30,109 @@ void failback_notice_suspension(void)
 	(void)sigaction(SIGCONT, &action, nullptr);
 }
 
-int failback_check_again(struct failback_watch *w)
+/* Look once more, because the simulations have taken time. returns: an exit code. */
+static int check_again(struct move *m)
 {
-	w->start_ms = clock_now_ms();
-	failback_look(w);
+	m->seen.start_ms = clock_now_ms();
+	failback_look(&m->seen);
 	if (runner_stopped() || move_suspended != 0)
 		return command_refuse(COMMAND_FAILED, "interrupted: nothing was moved");
-	if (w->blind)
+	if (m->seen.blind)
 		return command_refuse(COMMAND_FAILED, "crm_mon does not answer: nothing was moved");
-	if (w->setback != nullptr)
+	if (m->seen.setback != nullptr)
 		return command_refuse(COMMAND_UNSAFE, "refused: nothing was moved");
 	return COMMAND_DONE;
 }
 
-void failback_wait(struct failback_watch *w, bool wary)
+/* Wait until Pacemaker is idle. in: wary, also stop at a setback. */
+static void wait_for_idle(struct move *m, bool wary)
 {
 	while (!runner_stopped()) {
-		failback_look(w);
-		if (w->waiting == nullptr || (wary && w->setback != nullptr) ||
-		    clock_now_ms() - w->start_ms >= w->b->timeout_s * 1000)
+		failback_look(&m->seen);
+		if (m->seen.waiting == nullptr || (wary && m->seen.setback != nullptr) ||
+		    clock_now_ms() - m->seen.start_ms >= m->b->timeout_s * 1000)
 			return;
 		clock_sleep_ms(MOVE_POLL_MS);
 	}
 }
 
 /* Remove constraints, and wait for what follows from that. returns: an exit code. */
-static int remove_and_wait(struct failback_watch *w, enum failback_part part)
+static int remove_and_wait(struct move *m, enum failback_part part)
 {
-	int code = failback_remove(w->b, part);
+	int code = failback_remove(m->b, part);
 
 	if (code == COMMAND_DONE)
-		failback_wait(w, false);
+		wait_for_idle(m, false);
 	return code;
 }
 
 /* returns: an exit code, which is COMMAND_DONE only if no constraint is left. */
-static int finish(struct failback_watch *w)
+static int finish(struct move *m)
 {
 	int code;
 
-	if (w->waiting != nullptr && w->setback == nullptr)
+	wait_for_idle(m, true);
+	if (m->seen.waiting != nullptr && m->seen.setback == nullptr)
 		return COMMAND_FAILED;
-	code = remove_and_wait(w, FAILBACK_PREFERENCE);
+	code = remove_and_wait(m, FAILBACK_PREFERENCE);
 	if (code != COMMAND_DONE)
 		return code;
 	/* Until Pacemaker is idle without the preference, an operation can need its guard. */
-	if (w->waiting != nullptr || runner_stopped())
+	if (m->seen.waiting != nullptr || runner_stopped())
 		return COMMAND_FAILED;
-	return remove_and_wait(w, FAILBACK_ALL);
+	return remove_and_wait(m, FAILBACK_ALL);
 }
 
-int failback_move(const struct failback *b, uint64_t *busy_ms)
+int failback_move(const struct failback *b)
 {
-	struct failback_watch w = failback_watch(b);
+	struct move m = { .b = b, .seen = failback_watch(b) };
 	int code;
 
 	runner_exit_if_interrupted();
-	code = failback_check_again(&w);
+	code = check_again(&m);
 	if (code != COMMAND_DONE)
 		return code;
-	w.start_ms = clock_now_ms();
-	w.waiting = "the move";
+	m.seen.start_ms = clock_now_ms();
+	m.seen.waiting = "the move";
 	code = failback_begin(b);
 	/* In these cases nothing was changed. */
 	if (code == COMMAND_NOT_PERMITTED || code == COMMAND_UNSAFE || code == FAILBACK_REJECTED)
 		return code;
-	if (code == COMMAND_DONE) {
-		failback_wait(&w, true);
-		if (!b->drains || w.setback != nullptr || !failback_has_arrived(&w))
-			code = finish(&w);
-	}
+	if (code == COMMAND_DONE)
+		code = finish(&m);
 	if (code != COMMAND_DONE)
 		failback_name_leftovers(b);
-	if (busy_ms != nullptr)
-		*busy_ms = w.busy_ms;
-	if (b->drains && failback_has_arrived(&w))
-		return code;
-	return failback_report(&w) ? code : COMMAND_FAILED;
+	return failback_report(&m.seen) ? code : COMMAND_FAILED;
 }
 
 int failback_follow(const struct failback *b)
 {
-	struct failback_watch w = failback_watch(b);
+	struct move m = { .b = b, .seen = failback_watch(b) };
 
-	w.follows = true;
-	w.start_ms = clock_now_ms();
-	w.waiting = "the earlier move";
-	failback_wait(&w, false);
+	m.seen.follows = true;
+	m.seen.start_ms = clock_now_ms();
+	m.seen.waiting = "the earlier move";
+	wait_for_idle(&m, false);
 	if (failback_run_of(b->earlier) != nullptr)
 		failback_name_leftovers(b);
-	return failback_report(&w) ? COMMAND_DONE : COMMAND_FAILED;
+	return failback_report(&m.seen) ? COMMAND_DONE : COMMAND_FAILED;
 }
 
 int failback_await_idle(const struct failback *b)
 {
-	struct failback_watch w = failback_watch(b);
+	struct move m = { .b = b, .seen = failback_watch(b) };
 
-	w.start_ms = clock_now_ms();
-	failback_look(&w);
-	if (w.waiting != nullptr) {
-		crm_message("waiting for: %s", w.waiting);
-		failback_wait(&w, false);
+	m.seen.start_ms = clock_now_ms();
+	failback_look(&m.seen);
+	if (m.seen.waiting != nullptr) {
+		crm_message("waiting for: %s", m.seen.waiting);
+		wait_for_idle(&m, false);
 	}
 	if (runner_stopped())
 		return command_refuse(COMMAND_FAILED, "interrupted: nothing was removed");
-	if (w.waiting != nullptr)
+	if (m.seen.waiting != nullptr)
 		return command_refuse(COMMAND_FAILED,
-				      "given up waiting for: %s; nothing was removed", w.waiting);
+				      "given up waiting for: %s; nothing was removed",
+				      m.seen.waiting);
 	return COMMAND_DONE;
 }

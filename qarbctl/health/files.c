@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "cib/fencing/fences_first.h"
+#include "cib/scheduler/score.h"
 #include "client/peer.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/shared/ctl.h"
@@ -53,14 +54,14 @@ bool health_pacemaker_is_configured(void)
 	return health_pacemaker_is_installed() && access(FENCES_FIRST_SAVED ".sig", F_OK) == 0;
 }
 
-const struct cibscore_kept *health_kept_scores(void)
+bool health_pacemaker_keeps_scores(void)
 {
-	static struct cibscore_kept kept;
+	static bool keeps_scores;
 
 	if (!scores_are_read)
-		kept = cibscore_read_kept(FENCES_FIRST_SAVED);
+		keeps_scores = cibscore_any_is_permanent(FENCES_FIRST_SAVED);
 	scores_are_read = true;
-	return &kept;
+	return keeps_scores;
 }
 
 void health_file_forget(void)

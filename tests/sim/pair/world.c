@@ -211,7 +211,7 @@ static uint64_t disturbs_until_ms(const struct world *w, const struct fault_step
 	return 0;
 }
 
-void world_apply(struct world *w, const struct fault_step *s)
+static void apply_fault(struct world *w, const struct fault_step *s)
 {
 	static const char *const words[] = { FAULTS(ROW_WORD) };
 	uint32_t i = s->node_id == 2;
@@ -350,8 +350,10 @@ void world_apply(struct world *w, const struct fault_step *s)
 	}
 }
 
-void world_open(struct world *w, const struct plan *plan, uint64_t seed, bool verbose)
+const char *world_run(struct world *w, const struct plan *plan, uint64_t seed, bool verbose)
 {
+	const struct fault_step *step = plan->step;
+
 	memset(w, 0, sizeof(*w));
 	w->plan = plan;
 	w->rng.state = seed;
@@ -372,14 +374,15 @@ void world_open(struct world *w, const struct plan *plan, uint64_t seed, bool ve
 		n->next_is_stock = plan->stock[i];
 		n->latency_ms = (uint32_t)rng_range(&w->rng, 1, 20);
 		n->drift = 10 * ((int32_t)rng_below(&w->rng, 3) - 1);
-		power(w, i, !plan->has_data);
+		power(w, i, true);
 	}
-}
-
-void world_run_until(struct world *w, uint64_t until_ms)
-{
-	while (w->violation == nullptr && w->now_ms < until_ms) {
-		w->next_ms = until_ms;
+	while (w->violation == nullptr) {
+		w->next_ms = NEVER;
+		for (; world_due(w, step->at_ms); step++) {
+			if (step->fault == END)
+				return w->violation;
+			apply_fault(w, step);
+		}
 		corosync_run(w);
 		qnetd_run(w);
 		for (uint32_t i = 0; i < 2; i++) {
@@ -391,15 +394,5 @@ void world_run_until(struct world *w, uint64_t until_ms)
 			announced_judge(w);
 		}
 	}
-}
-
-const char *world_run(struct world *w, const struct plan *plan, uint64_t seed, bool verbose)
-{
-	world_open(w, plan, seed, verbose);
-	for (const struct fault_step *step = plan->step;; step++) {
-		world_run_until(w, step->at_ms);
-		if (w->violation != nullptr || step->fault == END)
-			return w->violation;
-		world_apply(w, step);
-	}
+	return w->violation;
 }
