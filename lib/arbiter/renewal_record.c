@@ -2,7 +2,6 @@
 #include "arbiter/renewal_record.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -32,19 +31,6 @@ static bool record_parse(const char *line, struct renewal_record *r)
 	return true;
 }
 
-/* A rename is durable only when its directory is flushed. */
-static bool record_flush(const char *dir)
-{
-	int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	bool good = fd >= 0 && fsync(fd) == 0;
-	int error = errno;
-
-	if (fd >= 0)
-		(void)close(fd);
-	errno = error;
-	return good;
-}
-
 /* The writer may have been killed before its flush. If the flush fails here, the filesystem is
  * usually read-only, and the disk must still be usable. */
 void renewal_record_read(const char *dir, struct renewal_record *r)
@@ -58,7 +44,7 @@ void renewal_record_read(const char *dir, struct renewal_record *r)
 	else if (!record_parse(line, r))
 		*r = (struct renewal_record){ .unreadable = true };
 	else
-		(void)record_flush(dir);
+		(void)statefile_flush(dir);
 }
 
 enum rc renewal_record_write(const char *dir, const struct renewal_record *r)
@@ -72,7 +58,7 @@ enum rc renewal_record_write(const char *dir, const struct renewal_record *r)
 	line[l.at] = 0;
 	if (statefile_write(dir, RENEWAL_RECORD_FILE, line) != RC_OK)
 		return RC_IO;
-	return record_flush(dir) ? RC_OK : RC_IO;
+	return statefile_flush(dir);
 }
 
 struct disk_id renewal_record_disk(const struct renewal_record *r, const char *cluster_name)

@@ -131,3 +131,12 @@ enum rc statefile_write(const char *dir, const char *name, const char *line)
 		return RC_IO;
 	return smallfile_replace(AT_FDCWD, path, text, 0640) ? RC_OK : RC_IO;
 }
+
+enum rc statefile_flush(const char *dir)
+{
+	char path[PATH_SIZE];
+
+	if ((size_t)snprintf(path, sizeof(path), "%s/", dir) >= sizeof(path))
+		return RC_IO;
+	return smallfile_flush_name(AT_FDCWD, path) ? RC_OK : RC_IO;
+}

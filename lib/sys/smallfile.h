@@ -37,5 +37,7 @@ bool smallfile_replace_like(int dir, const char *name, const char *text, const s
 enum rc statefile_read(const char *dir, const char *name, char *line, size_t size);
 /* Replace the file atomically. returns: RC_OK | RC_IO: the file is unchanged. */
 enum rc statefile_write(const char *dir, const char *name, const char *line);
+/* Make the present state of all files durable. returns: RC_OK | RC_IO. */
+enum rc statefile_flush(const char *dir);
 
 #endif

@@ -134,19 +134,6 @@ static bool write_like(const char *path, const char *text, const struct stat *ol
 	return smallfile_replace_like(AT_FDCWD, path, text, old);
 }
 
-static void flush_directory_of(const char *path)
-{
-	char parent[PATH_MAX];
-	int dir;
-
-	(void)snprintf(parent, sizeof(parent), "%.*s", (int)(strrchr(path, '/') - path), path);
-	dir = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (dir < 0)
-		return;
-	(void)fsync(dir);
-	(void)close(dir);
-}
-
 bool local_write(const char *path, const char *text, unsigned int mode)
 {
 	char target[PATH_MAX];
@@ -159,6 +146,6 @@ bool local_write(const char *path, const char *text, unsigned int mode)
 	if (!good)
 		(void)command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(errno));
 	(void)umask(mask);
-	flush_directory_of(keep ? target : path);
+	(void)smallfile_flush_name(AT_FDCWD, keep ? target : path);
 	return good;
 }
