@@ -13,8 +13,8 @@ shared=$lab/shared
 on() {
 	local pid
 	read -r pid <"$shared/$1.pid" || return 125
-	timeout "${deadline:-300}" nsenter -t "$pid" -a -- env -i -C /lab PATH=/usr/sbin:/usr/bin HOME=/root LC_ALL=C.UTF-8 \
-		${CFLAGS:+"CFLAGS=$CFLAGS"} "${@:2}"
+	timeout "${deadline:-300}" nsenter -t "$pid" -a -- env -i -C /lab PATH=/usr/local/bin:/usr/sbin:/usr/bin HOME=/root \
+		LC_ALL=C.UTF-8 ${CFLAGS:+"CFLAGS=$CFLAGS"} "${@:2}"
 }
 
 # put MACHINE DIRECTORY FILE...
