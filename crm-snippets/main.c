@@ -14,6 +14,7 @@ static const char main_help[] =
 	"  check     find conflicts between the CIB and the arbiter\n"
 	"  generate  generate a resource's constraints from tie_breaker in corosync.conf\n"
 	"  failback  check a node, move a resource to it and wait\n"
+	"  drain     move all services off a node, so that it may reboot\n"
 	"\n"
 	"  -V, --version  print the version and exit\n"
 	"  -h, --help     print this and exit; 'qarb-crm help COMMAND' shows more\n"
@@ -22,10 +23,8 @@ static const char main_help[] =
 	"5 not permitted; check: 6 warnings, 7 errors.\n";
 
 static const struct command_choice main_commands[] = {
-	{ "check", check_main },
-	{ "generate", generate_main },
-	{ "failback", failback_main },
-	{ nullptr, nullptr },
+	{ "check", check_main }, { "generate", generate_main }, { "failback", failback_main },
+	{ "drain", drain_main }, { nullptr, nullptr },
 };
 
 int main(int argc, char **argv)

@@ -1,10 +1,23 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "fence-bridge/former_primary.h"
 
+#include <glib.h>
+#include <syslog.h>
+
+#include "cib/programs.h"
 #include "cib/running.h"
+#include "fence-bridge/cib_link.h"
+#include "fence-bridge/paf_scores.h"
 
 #define PAF_AGENT "pgsqlms"
-#define PAF_PRIMARY_SCORE "1001"
+
+enum {
+	LOWER_DELAY_MS = 2000,
+	LOWER_WAIT_MS = 2000, /* qarbd gives the bridge up after EVICTWIRE_LOST_MS */
+};
+
+static guint lower_timer;
+static unseen_logger *lower_log;
 
 /* A fencing erases the node's resource history. After a clean stop that history stays. */
 static bool is_fenced(const xmlNode *state)
@@ -43,16 +56,16 @@ static bool paf_has_a_primary(const xmlNode *cib, const char *id)
 	return found;
 }
 
-/* in: node, from the section "nodes". returns: the name of the attribute, or nullptr. */
-static const char *outdated_score(const xmlNode *cib, const xmlNode *node)
+/* in: node, from the section "nodes". returns: the nvpair, or nullptr. */
+static const xmlNode *outdated_score(const xmlNode *cib, const xmlNode *node)
 {
 	for (xmlNode *n = cibxml_walk(node, node); n != nullptr; n = cibxml_walk(node, n)) {
-		const char *name = cibxml_attribute(n, "name");
-		const char *id = cibvalue_after(name, "master-");
+		const char *id = cibvalue_after(cibxml_attribute(n, "name"), "master-");
 
-		if (id != nullptr && cibxml_has(n, "value", PAF_PRIMARY_SCORE) &&
+		if (id != nullptr &&
+		    cibvalue_number(cibxml_attribute(n, "value"), 0) == PAF_PRIMARY_SCORE &&
 		    paf_has_a_primary(cib, id))
-			return name;
+			return n;
 	}
 	return nullptr;
 }
@@ -66,11 +79,80 @@ struct former_primary former_primary_find(const xmlNode *cib)
 		return (struct former_primary){};
 	for (CIBXML_EACH(state, cibxml_child(cib, "status"), "node_state")) {
 		const xmlNode *node = cibservices_child_with(nodes, "node", "id", cibxml_id(state));
-		const char *attribute = is_fenced(state) ? outdated_score(cib, node) : nullptr;
+		const xmlNode *score = is_fenced(state) ? outdated_score(cib, node) : nullptr;
 
-		if (attribute != nullptr)
-			return (struct former_primary){ cibxml_attribute(node, "uname"),
-							attribute };
+		if (score != nullptr)
+			return (struct former_primary){ cibxml_attribute(node, "uname"), score };
 	}
 	return (struct former_primary){};
+}
+
+/* returns: an element with only the id of `n`, below such elements for all of its ancestors. */
+static xmlNode *outline(const xmlNode *n, xmlNode *child)
+{
+	for (; n != nullptr && n->type == XML_ELEMENT_NODE; n = n->parent) {
+		xmlNode *copy = xmlNewNode(nullptr, n->name);
+
+		if (cibxml_id(n) != nullptr)
+			cibxml_set(copy, "id", cibxml_id(n));
+		(void)xmlAddChild(copy, child);
+		child = copy;
+	}
+	return child;
+}
+
+static void set_number(xmlNode *n, const char *name, long long number)
+{
+	char text[24];
+
+	(void)snprintf(text, sizeof(text), "%lld", number);
+	cibxml_set(n, name, text);
+}
+
+/* The CIB of the former primary must lose, however often it was changed. So the same update raises
+ * admin_epoch. Pacemaker saves that number only together with a change of the configuration. */
+static bool lower(const xmlNode *cib, const xmlNode *score)
+{
+	xmlNode *pair = xmlCopyNode((xmlNode *)(uintptr_t)score, 2);
+	xmlNode *update = outline(score->parent, pair);
+	xmlBuffer *text = xmlBufferCreate();
+	bool good;
+
+	set_number(update, "admin_epoch",
+		   cibvalue_number(cibxml_attribute(cib, "admin_epoch"), 0) + 1);
+	set_number(pair, "value", FORMER_PRIMARY_SCORE);
+	good = xmlNodeDump(text, nullptr, update, 0, 0) > 0 &&
+	       cibprograms_try(&(struct cibprograms_call){
+		       PROGRAM_CIBADMIN,
+		       .args = { "--modify", "--xml-text", (const char *)xmlBufferContent(text) },
+		       .timeout_ms = LOWER_WAIT_MS }) == 0;
+	xmlBufferFree(text);
+	xmlFreeNode(update);
+	return good;
+}
+
+/* After a failure, the next change of the CIB starts the timer again. */
+static gboolean on_timer(gpointer)
+{
+	const xmlNode *cib = cib_link_copy();
+	const struct former_primary p = former_primary_find(cib);
+	const char *name = cibxml_attribute(p.score, "name");
+
+	lower_timer = 0;
+	if (p.node == nullptr)
+		return G_SOURCE_REMOVE;
+	if (lower(cib, p.score))
+		lower_log(LOG_NOTICE, "%s is no longer the primary: its %s is now %d", p.node, name,
+			  FORMER_PRIMARY_SCORE);
+	else
+		lower_log(LOG_WARNING, "%s is no longer the primary, but its %s cannot be lowered",
+			  p.node, name);
+	return G_SOURCE_REMOVE;
+}
+
+void former_primary_follow(const xmlNode *cib, unseen_logger *log)
+{
+	lower_log = log;
+	if (lower_timer == 0 && former_primary_find(cib).node != nullptr)
+		lower_timer = g_timeout_add(LOWER_DELAY_MS, on_timer, nullptr);
 }

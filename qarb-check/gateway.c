@@ -8,7 +8,7 @@
 #include "base/number.h"
 #include "qarb-check/carrier.h"
 #include "qarb-check/checks.h"
-#include "qarb-check/routers.h"
+#include "qarb-check/ping.h"
 
 /* A name without an address counts as a host that does not answer. */
 static void gateway_add_host(struct ping_hosts *hosts, const char *name)
@@ -32,6 +32,26 @@ static void gateway_add_host(struct ping_hosts *hosts, const char *name)
 	if (found->ai_addrlen <= sizeof(host->address))
 		memcpy(&host->address, found->ai_addr, found->ai_addrlen);
 	freeaddrinfo(found);
+}
+
+/* A router that is already among the hosts is left out, and so is one without room. */
+static void gateway_add_router(const struct route_hop *hop, void *user)
+{
+	struct ping_hosts *hosts = user;
+	struct ping_host *host;
+
+	if (!hop->is_default || hop->router.any.sa_family == AF_UNSPEC)
+		return;
+	for (uint32_t i = 0; i < hosts->count; i++)
+		if (memcmp(&hosts->host[i].address.v6, &hop->router.v6, sizeof(hop->router.v6)) ==
+		    0)
+			return;
+	if (hosts->count == PING_HOSTS_MAX)
+		return;
+	host = &hosts->host[hosts->count++];
+	host->address = hop->router;
+	(void)getnameinfo(&host->address.any, sizeof(host->address), host->name, sizeof(host->name),
+			  nullptr, 0, NI_NUMERICHOST);
 }
 
 static void gateway_print_hosts(const struct ping_hosts *hosts, bool answered, const char *head)
@@ -89,7 +109,7 @@ int checks_gateway(int argc, char **argv)
 	for (int i = 0; i < argc; i++)
 		if (strcmp(argv[i], GATEWAY_AUTO) != 0)
 			gateway_add_host(&hosts, argv[i]);
-	code = routers ? routers_add(&hosts) : 0;
+	code = routers ? routes_list(gateway_add_router, &hosts) : 0;
 	if (code != 0)
 		return checks_fail("the routes cannot be read: %s", strerror(code));
 	if (hosts.count == 0)

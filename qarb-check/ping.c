@@ -103,7 +103,7 @@ static void ping_send(struct ping_run *run, uint32_t i, uint32_t sequence)
 /* Read one message.  returns: whether it is the reply to a request to this host. */
 static bool ping_receive(const struct ping_run *run, uint32_t i)
 {
-	const union ping_address *asked = &run->hosts->host[i].address;
+	const union ip_address *asked = &run->hosts->host[i].address;
 	bool v4 = asked->any.sa_family == AF_INET;
 	uint8_t packet[PING_IP_HEADER_MAX + PING_SIZE];
 	ssize_t size = recv(run->socket[i].fd, packet, sizeof(packet), 0);

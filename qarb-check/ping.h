@@ -6,17 +6,13 @@
 #include <netinet/in.h>
 #include <stdint.h>
 
-enum { PING_HOSTS_MAX = 128, PING_NAME_SIZE = 256 };
+#include "sys/routes.h"
 
-union ping_address {
-	struct sockaddr any; /* AF_UNSPEC: the host has no address, and is not pinged */
-	struct sockaddr_in v4;
-	struct sockaddr_in6 v6;
-};
+enum { PING_HOSTS_MAX = 128, PING_NAME_SIZE = 256 };
 
 struct ping_host {
 	char name[PING_NAME_SIZE];
-	union ping_address address;
+	union ip_address address; /* a host without one is not pinged */
 	bool answered;
 	const char *failure; /* why no request could be sent, or nullptr */
 };

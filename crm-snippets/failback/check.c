@@ -4,14 +4,22 @@
 
 #include "crm-snippets/failback/failback.h"
 
-const char *failback_obstacle(const struct failback *b, xmlNode *shown)
+const char *failback_cluster_obstacle(xmlNode *shown)
 {
-	const xmlNode *x = cluster_node_element(dom_find(shown, "nodes"), "name", b->to);
-
 	if (!cibxml_has(dom_find(shown, "current_dc"), "with_quorum", "true"))
 		return "this partition has no quorum";
 	if (cibxml_has(dom_find(shown, "cluster_options"), "maintenance-mode", "true"))
 		return "the cluster is in maintenance";
+	return nullptr;
+}
+
+const char *failback_obstacle(const struct failback *b, xmlNode *shown)
+{
+	const xmlNode *x = cluster_node_element(dom_find(shown, "nodes"), "name", b->to);
+	const char *obstacle = failback_cluster_obstacle(shown);
+
+	if (obstacle != nullptr)
+		return obstacle;
 	if (!cibxml_has(x, "online", "true") || cibxml_has(x, "unclean", "true") ||
 	    cibxml_has(x, "pending", "true"))
 		return text_make("%s is not online", b->to);
@@ -180,4 +188,25 @@ void failback_check(struct failback *b, xmlNode *shown)
 			"'qarb-crm failback %s --clear' waits for its end",
 			failback_node_of(b->earlier), b->rsc);
 	check_attributes(b);
+}
+
+int failback_report_objections(const struct findings *all, bool force)
+{
+	for (ARRAY_EACH(f, all->finding))
+		crm_message("%s: %s", f->severity == SEVERITY_ERROR ? "refused" : "warning",
+			    f->reason);
+	if (finding_count(all, SEVERITY_ERROR) != 0)
+		return COMMAND_UNSAFE;
+	if (all->finding == nullptr || force)
+		return COMMAND_DONE;
+	crm_message("refused because of the warnings; use --force to move anyway");
+	return COMMAND_UNSAFE;
+}
+
+int failback_refuse_size(void)
+{
+	crm_message("refused: the cluster is so large that the simulation can take minutes: the "
+		    "limit is %s; use --force to go on",
+		    trial_limit_text());
+	return COMMAND_UNSAFE;
 }

@@ -257,9 +257,8 @@ static int require_quorum(void)
 	return runner_exit(rc);
 }
 
-/* All changes pass through here. What is already gone counts as removed.
- * returns: an exit code, or if_invalid if the CIB manager rejects the new configuration. */
-static int change_cib(struct cibprograms_call command, int if_invalid)
+/* All changes pass through here. What is already gone counts as removed. */
+int failback_change_cib(struct cibprograms_call command, int if_invalid)
 {
 	const char *output;
 	int rc, code = require_quorum();
@@ -267,29 +266,48 @@ static int change_cib(struct cibprograms_call command, int if_invalid)
 	if (code != COMMAND_DONE)
 		return code;
 	rc = runner_run(command, RUNNER_ERRORS | RUNNER_CHANGES, &output);
-	if (rc == CRM_EX_OK || rc == CRM_EX_NOSUCH)
+	if (rc == CRM_EX_OK || rc == CRM_EX_NOSUCH) {
+		runner_note_change();
 		return COMMAND_DONE;
+	}
 	if (rc > 0)
 		runner_complain(output);
 	crm_message("%s %s", cibprograms_name(command.program), runner_text(rc));
 	return rc == CRM_EX_CONFIG ? if_invalid : runner_exit(rc);
 }
 
-/* Make one atomic change. The patch has no version, because each result of a monitor changes the
- * version of the CIB. in: removed, an array; added, their parent, or nullptr.
- * returns: an exit code, or FAILBACK_REJECTED if the added constraints were rejected. */
-static int patch_live(const struct failback *b, xmlNode *const *removed, xmlNode *added)
+/* The patch has no version, because each result of a monitor changes the version of the CIB. */
+xmlNode *failback_new_patch(xmlNode *const *removed)
 {
 	xmlNode *patch = cibxml_parse("<diff format='2'/>");
-	unsigned long position = xmlChildElementCount(b->cfg->constraints) - array_count(removed);
-	struct cibprograms_call command = { PROGRAM_CIBADMIN, .args = { "--patch", "--xml-file" } };
-	int code;
 
 	for (size_t i = 0; i < array_count(removed); i++)
 		dom_add(patch, "change", "operation", "delete", "path",
 			text_make(CONSTRAINTS_PATH "/rsc_location[@id='%s']",
 				  cibxml_id(removed[i])),
 			nullptr);
+	return patch;
+}
+
+int failback_apply_patch(xmlNode *patch, int if_invalid)
+{
+	const char *file = scratch_save(patch);
+	const struct cibprograms_call command = { PROGRAM_CIBADMIN,
+						  .args = { "--patch", "--xml-file", file } };
+	int code = failback_change_cib(command, if_invalid);
+
+	scratch_free(file);
+	cibxml_free(patch);
+	return code;
+}
+
+/* Make one atomic change. in: removed, an array; added, their parent, or nullptr.
+ * returns: an exit code, or FAILBACK_REJECTED if the added constraints were rejected. */
+static int patch_live(const struct failback *b, xmlNode *const *removed, xmlNode *added)
+{
+	xmlNode *patch = failback_new_patch(removed);
+	unsigned long position = xmlChildElementCount(b->cfg->constraints) - array_count(removed);
+
 	for (CIBXML_EACH(x, added, "rsc_location")) {
 		xmlNode *change = dom_add(patch, "change", "operation", "create", "path",
 					  CONSTRAINTS_PATH, nullptr);
@@ -297,11 +315,7 @@ static int patch_live(const struct failback *b, xmlNode *const *removed, xmlNode
 		cibxml_set(change, "position", text_make("%lu", position++));
 		(void)xmlAddChild(change, xmlDocCopyNode(x, patch->doc, 1));
 	}
-	command.args[2] = scratch_save(patch);
-	code = change_cib(command, added != nullptr ? FAILBACK_REJECTED : COMMAND_FAILED);
-	scratch_free(command.args[2]);
-	cibxml_free(patch);
-	return code;
+	return failback_apply_patch(patch, added != nullptr ? FAILBACK_REJECTED : COMMAND_FAILED);
 }
 
 int failback_begin(const struct failback *b)
@@ -343,7 +357,7 @@ int failback_remove(const struct failback *b, enum failback_part part)
 		PROGRAM_CIBADMIN, .args = { "--delete-all", "--force", "--xpath", path }
 	};
 
-	return change_cib(command, COMMAND_FAILED);
+	return failback_change_cib(command, COMMAND_FAILED);
 }
 
 int failback_remove_leftovers(const struct failback *b)

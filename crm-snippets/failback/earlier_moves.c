@@ -4,6 +4,11 @@
 
 #include <string.h>
 
+const char *failback_new_run(void)
+{
+	return text_make("%s%08x.", FAILBACK_ID_PREFIX, g_random_int());
+}
+
 const char *failback_run_of(xmlNode *constraint)
 {
 	const char *id = cibxml_id(dom_find(constraint, "expression"));

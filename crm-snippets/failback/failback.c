@@ -4,11 +4,6 @@
 
 #include <stdio.h>
 
-enum {
-	FAILBACK_TIMEOUT_MIN_S = 10,
-	FAILBACK_TIMEOUT_MAX_S = 86400,
-};
-
 static const char failback_help[] =
 	"Usage: qarb-crm failback RESOURCE [OPTION]...\n"
 	"Show what moving a resource would do, check the target node, move it and wait.\n"
@@ -96,20 +91,6 @@ static void find_target(struct failback *b)
 			b->rsc);
 }
 
-/* returns: COMMAND_DONE if the move may start, or COMMAND_UNSAFE. */
-static int report_objections(const struct findings *all, bool force)
-{
-	for (ARRAY_EACH(f, all->finding))
-		crm_message("%s: %s", f->severity == SEVERITY_ERROR ? "refused" : "warning",
-			    f->reason);
-	if (finding_count(all, SEVERITY_ERROR) != 0)
-		return COMMAND_UNSAFE;
-	if (all->finding == nullptr || force)
-		return COMMAND_DONE;
-	crm_message("refused because of the warnings; use --force to move anyway");
-	return COMMAND_UNSAFE;
-}
-
 /* A new constraint would abort the transition, and then PAF would not check its switchover. */
 static int follow_earlier(struct failback *b, bool dry_run)
 {
@@ -151,25 +132,12 @@ static int decide(struct failback *b, xmlNode *shown, bool dry_run)
 		return stay(b, dry_run);
 	failback_check(b, shown);
 	failback_plan(b);
+	failback_print_plan(b);
 	(void)fflush(stdout);
-	code = report_objections(&b->objections, b->force);
+	code = failback_report_objections(&b->objections, b->force);
 	if (code != COMMAND_DONE || dry_run)
 		return code;
-	return failback_move(b);
-}
-
-/* returns: the output of crm_mon, which b points into. */
-static xmlNode *read_status(struct failback *b)
-{
-	int code;
-	xmlNode *shown = failback_read_status(b->cib, 0, &code);
-
-	if (shown == nullptr)
-		crm_end(runner_exit(code), "cannot get the cluster's status from crm_mon");
-	b->before = simulate_places(b->cfg, dom_find(shown, "resources"));
-	b->expected = b->before;
-	b->failures = dom_find(shown, "failures");
-	return shown;
+	return failback_move(b, nullptr);
 }
 
 static int clear(struct failback *b, const char *config)
@@ -179,7 +147,7 @@ static int clear(struct failback *b, const char *config)
 
 	b->cfg = crm_open(nullptr, config, false);
 	find_resource(b);
-	shown = read_status(b);
+	shown = failback_read_before(b);
 	code = failback_await_idle(b);
 	cibxml_free(shown);
 	if (code != COMMAND_DONE)
@@ -204,16 +172,13 @@ static int attempt(const struct failback *asked, const char *config, bool dry_ru
 	int code;
 	xmlNode *shown;
 
-	b.run = text_make("%s%08x.", FAILBACK_ID_PREFIX, g_random_int());
+	b.run = failback_new_run();
 	b.cfg = crm_open(b.cib, config, false);
 	find_resource(&b);
 	if (trial_is_too_large(b.cfg) && !b.force)
-		crm_end(COMMAND_UNSAFE,
-			"refused: the cluster is so large that the simulation can take minutes: "
-			"the limit is %s; use --force to go on",
-			trial_limit_text());
+		return failback_refuse_size();
 	find_target(&b);
-	shown = read_status(&b);
+	shown = failback_read_before(&b);
 	code = decide(&b, shown, dry_run);
 	cibxml_free(shown);
 	return code;

@@ -11,11 +11,6 @@
 
 enum { MOVE_POLL_MS = 200 };
 
-struct move {
-	const struct failback *b;
-	struct failback_watch seen;
-};
-
 static volatile sig_atomic_t move_suspended;
 
 static void on_continue(int signal)
@@ -30,109 +25,112 @@ void failback_notice_suspension(void)
 	(void)sigaction(SIGCONT, &action, nullptr);
 }
 
-/* Look once more, because the simulations have taken time. returns: an exit code. */
-static int check_again(struct move *m)
+int failback_check_again(struct failback_watch *w)
 {
-	m->seen.start_ms = clock_now_ms();
-	failback_look(&m->seen);
+	w->start_ms = clock_now_ms();
+	failback_look(w);
 	if (runner_stopped() || move_suspended != 0)
 		return command_refuse(COMMAND_FAILED, "interrupted: nothing was moved");
-	if (m->seen.blind)
+	if (w->blind)
 		return command_refuse(COMMAND_FAILED, "crm_mon does not answer: nothing was moved");
-	if (m->seen.setback != nullptr)
+	if (w->setback != nullptr)
 		return command_refuse(COMMAND_UNSAFE, "refused: nothing was moved");
 	return COMMAND_DONE;
 }
 
-/* Wait until Pacemaker is idle. in: wary, also stop at a setback. */
-static void wait_for_idle(struct move *m, bool wary)
+void failback_wait(struct failback_watch *w, bool wary)
 {
 	while (!runner_stopped()) {
-		failback_look(&m->seen);
-		if (m->seen.waiting == nullptr || (wary && m->seen.setback != nullptr) ||
-		    clock_now_ms() - m->seen.start_ms >= m->b->timeout_s * 1000)
+		failback_look(w);
+		if (w->waiting == nullptr || (wary && w->setback != nullptr) ||
+		    clock_now_ms() - w->start_ms >= w->b->timeout_s * 1000)
 			return;
 		clock_sleep_ms(MOVE_POLL_MS);
 	}
 }
 
 /* Remove constraints, and wait for what follows from that. returns: an exit code. */
-static int remove_and_wait(struct move *m, enum failback_part part)
+static int remove_and_wait(struct failback_watch *w, enum failback_part part)
 {
-	int code = failback_remove(m->b, part);
+	int code = failback_remove(w->b, part);
 
 	if (code == COMMAND_DONE)
-		wait_for_idle(m, false);
+		failback_wait(w, false);
 	return code;
 }
 
 /* returns: an exit code, which is COMMAND_DONE only if no constraint is left. */
-static int finish(struct move *m)
+static int finish(struct failback_watch *w)
 {
 	int code;
 
-	wait_for_idle(m, true);
-	if (m->seen.waiting != nullptr && m->seen.setback == nullptr)
+	if (w->waiting != nullptr && w->setback == nullptr)
 		return COMMAND_FAILED;
-	code = remove_and_wait(m, FAILBACK_PREFERENCE);
+	code = remove_and_wait(w, FAILBACK_PREFERENCE);
 	if (code != COMMAND_DONE)
 		return code;
 	/* Until Pacemaker is idle without the preference, an operation can need its guard. */
-	if (m->seen.waiting != nullptr || runner_stopped())
+	if (w->waiting != nullptr || runner_stopped())
 		return COMMAND_FAILED;
-	return remove_and_wait(m, FAILBACK_ALL);
+	return remove_and_wait(w, FAILBACK_ALL);
 }
 
-int failback_move(const struct failback *b)
+int failback_move(const struct failback *b, uint64_t *busy_ms)
 {
-	struct move m = { .b = b, .seen = failback_watch(b) };
+	struct failback_watch w = failback_watch(b);
 	int code;
 
 	runner_exit_if_interrupted();
-	code = check_again(&m);
+	code = failback_check_again(&w);
 	if (code != COMMAND_DONE)
 		return code;
-	m.seen.start_ms = clock_now_ms();
-	m.seen.waiting = "the move";
+	w.start_ms = clock_now_ms();
+	w.waiting = "the move";
 	code = failback_begin(b);
 	/* In these cases nothing was changed. */
 	if (code == COMMAND_NOT_PERMITTED || code == COMMAND_UNSAFE || code == FAILBACK_REJECTED)
 		return code;
-	if (code == COMMAND_DONE)
-		code = finish(&m);
+	if (code == COMMAND_DONE) {
+		failback_wait(&w, true);
+		if (!b->drains || w.setback != nullptr || !failback_has_arrived(&w))
+			code = finish(&w);
+	}
 	if (code != COMMAND_DONE)
 		failback_name_leftovers(b);
-	return failback_report(&m.seen) ? code : COMMAND_FAILED;
+	if (busy_ms != nullptr)
+		*busy_ms = w.busy_ms;
+	if (b->drains && failback_has_arrived(&w))
+		return code;
+	return failback_report(&w) ? code : COMMAND_FAILED;
 }
 
 int failback_follow(const struct failback *b)
 {
-	struct move m = { .b = b, .seen = failback_watch(b) };
+	struct failback_watch w = failback_watch(b);
 
-	m.seen.follows = true;
-	m.seen.start_ms = clock_now_ms();
-	m.seen.waiting = "the earlier move";
-	wait_for_idle(&m, false);
+	w.follows = true;
+	w.start_ms = clock_now_ms();
+	w.waiting = "the earlier move";
+	failback_wait(&w, false);
 	if (failback_run_of(b->earlier) != nullptr)
 		failback_name_leftovers(b);
-	return failback_report(&m.seen) ? COMMAND_DONE : COMMAND_FAILED;
+	return failback_report(&w) ? COMMAND_DONE : COMMAND_FAILED;
 }
 
 int failback_await_idle(const struct failback *b)
 {
-	struct move m = { .b = b, .seen = failback_watch(b) };
+	struct failback_watch w = failback_watch(b);
 
-	m.seen.start_ms = clock_now_ms();
-	failback_look(&m.seen);
-	if (m.seen.waiting != nullptr) {
-		crm_message("waiting for: %s", m.seen.waiting);
-		wait_for_idle(&m, false);
+	w.start_ms = clock_now_ms();
+	failback_look(&w);
+	if (w.waiting != nullptr) {
+		crm_message("waiting for: %s", w.waiting);
+		failback_wait(&w, false);
 	}
 	if (runner_stopped())
 		return command_refuse(COMMAND_FAILED, "interrupted: nothing was removed");
-	if (m.seen.waiting != nullptr)
+	if (w.waiting != nullptr)
 		return command_refuse(COMMAND_FAILED,
-				      "given up waiting for: %s; nothing was removed",
-				      m.seen.waiting);
+				      "given up waiting for: %s; nothing was removed", w.waiting);
 	return COMMAND_DONE;
 }

@@ -11,6 +11,19 @@ xmlNode *failback_read_status(const char *cib, unsigned int flags, int *code)
 	return runner_read(command, RUNNER_QUICK | flags, code);
 }
 
+xmlNode *failback_read_before(struct failback *b)
+{
+	int code;
+	xmlNode *shown = failback_read_status(b->cib, 0, &code);
+
+	if (shown == nullptr)
+		crm_end(runner_exit(code), "cannot get the cluster's status from crm_mon");
+	b->before = simulate_places(b->cfg, dom_find(shown, "resources"));
+	b->expected = b->before;
+	b->failures = dom_find(shown, "failures");
+	return shown;
+}
+
 bool failback_is_off(const struct failback *b, const xmlNode *primitive)
 {
 	const char *role = cluster_meta(b->cfg, primitive, "target-role", nullptr);

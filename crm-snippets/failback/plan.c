@@ -45,10 +45,10 @@ static void swap_scores(struct failback *b, const struct cibservices_cluster *c,
 	if (old <= new)
 		return;
 	if (cibscore_is_drbd(c, demote->primitive)) {
-		failback_warn(b,
-			      "DRBD's copy of %s on %s is not up to date, or not connected: its "
-			      "promotion score is %d, against %d on %s",
-			      cibxml_id(demote->primitive), promote->node, new, old, demote->node);
+		finding_add(&b->objections, b->drains ? SEVERITY_ERROR : SEVERITY_WARNING, nullptr,
+			    "DRBD's copy of %s on %s is not up to date, or not connected: its "
+			    "promotion score is %d, against %d on %s",
+			    cibxml_id(demote->primitive), promote->node, new, old, demote->node);
 		return;
 	}
 	cibscore_set(from, demote->primitive, cluster_score_text(new));
@@ -61,7 +61,8 @@ static xmlNode *cib_after(struct failback *b, const struct trial_step *move)
 	xmlNode *cib = scratch_read(move->cib);
 	struct cibservices_cluster c;
 
-	failback_end_in(b, cib);
+	if (!b->drains)
+		failback_end_in(b, cib);
 	cibservices_open(&c, cib);
 	for (ARRAY_EACH(demote, move->operation)) {
 		if (demote->primitive == nullptr || !text_is_one_of(demote->task, "demote"))
@@ -75,19 +76,14 @@ static xmlNode *cib_after(struct failback *b, const struct trial_step *move)
 	return cib;
 }
 
-/* Add the operations of a step to the plan, and print them. */
 static void add_to_plan(struct failback *b, const struct trial_step *step)
 {
 	b->replans = b->replans || step->transitions > 1;
-	for (ARRAY_EACH(op, step->operation)) {
-		if (b->operation == nullptr)
-			(void)printf("steps to move %s to %s:\n", b->rsc, b->to);
+	for (ARRAY_EACH(op, step->operation))
 		*ARRAY_APPEND(b->operation) = *op;
-		(void)printf("  %zu. %s\n", array_count(b->operation), transition_text(op));
-	}
 }
 
-/* Show the plan, and judge the cluster as it is when the constraints have been removed. */
+/* Judge the cluster as it is when the command has finished with this move. */
 static void judge_plan(struct failback *b, const struct trial_step *move)
 {
 	struct trial_step end = simulate_until_idle(b, cib_after(b, move));
@@ -96,13 +92,6 @@ static void judge_plan(struct failback *b, const struct trial_step *move)
 
 	add_to_plan(b, move);
 	add_to_plan(b, &end);
-	if (b->banned != nullptr)
-		(void)printf(
-			"A temporary ban moves it off %s.\n"
-			"It lasts %d s. If stopping takes longer, %s can start there again.\n"
-			"If %s dies and this command too, %s stays down until the ban ends.\n"
-			"A finite stickiness avoids both: see qarb-crm generate --policy=sticky.\n",
-			b->banned, FAILBACK_BAN_S, b->rsc, b->to, b->rsc);
 	if (b->banned != nullptr &&
 	    cibvalue_ms(cluster_property(b->cfg, "cluster-recheck-interval", nullptr)) == 0)
 		failback_warn(b, "cluster-recheck-interval is 0: if this command dies, Pacemaker "
@@ -160,6 +149,22 @@ void failback_plan(struct failback *b)
 				b->rsc);
 	}
 	trial_step_free(&move);
+}
+
+void failback_print_plan(const struct failback *b)
+{
+	if (b->operation == nullptr)
+		return;
+	(void)printf("steps to move %s to %s:\n", b->rsc, b->to);
+	for (size_t i = 0; i < array_count(b->operation); i++)
+		(void)printf("  %zu. %s\n", i + 1, transition_text(&b->operation[i]));
+	if (b->banned != nullptr)
+		(void)printf(
+			"A temporary ban moves it off %s.\n"
+			"It lasts %d s. If stopping takes longer, %s can start there again.\n"
+			"If %s dies and this command too, %s stays down until the ban ends.\n"
+			"A finite stickiness avoids both: see qarb-crm generate --policy=sticky.\n",
+			b->banned, FAILBACK_BAN_S, b->rsc, b->to, b->rsc);
 }
 
 /* ---- what earlier moves have left ---- */

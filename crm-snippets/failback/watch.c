@@ -16,7 +16,7 @@ struct failback_watch failback_watch(const struct failback *b)
 	return (struct failback_watch){
 		.b = b,
 		.at = b->before,
-		.printed = failback_place(b, b->before).text,
+		.printed = b->xml != nullptr ? failback_place(b, b->before).text : nullptr,
 		.graph_file = scratch_name(),
 		.cib_file = scratch_name(),
 	};
@@ -60,7 +60,7 @@ static bool is_old(const struct failback *b, const struct failure *f)
 		struct failure old = read_failure(x);
 
 		if (text_same(old.operation, f->operation) && text_same(old.node, f->node))
-			return text_same(old.call, f->call) || !cluster_same_name(f->node, b->to);
+			return text_same(old.call, f->call) || !cluster_same_name(b->to, f->node);
 	}
 	return false;
 }
@@ -137,7 +137,8 @@ void failback_look(struct failback_watch *w)
 			crm_message("%s", w->setback);
 	}
 	cibxml_free(shown);
-	print_progress(w);
+	if (w->b->xml != nullptr)
+		print_progress(w);
 }
 
 /* ---- the result ---- */
@@ -175,13 +176,19 @@ static const char *others_text(const struct failback_watch *w)
 	return names[0] != 0 ? text_make(", including %s", names) : "";
 }
 
+bool failback_has_arrived(const struct failback_watch *w)
+{
+	return failback_place(w->b, w->at).there && failback_losses(w->b, w->at)[0] == 0 &&
+	       w->waiting == nullptr;
+}
+
 bool failback_report(const struct failback_watch *w)
 {
 	const struct failback *b = w->b;
 	struct failback_place p = failback_place(b, w->at);
 	const char *lost = failback_losses(b, w->at);
 
-	if (p.there && lost[0] == 0 && w->waiting == nullptr) {
+	if (failback_has_arrived(w)) {
 		if (w->follows)
 			(void)printf("%s runs on %s; the earlier move has ended\n", b->rsc, b->to);
 		else

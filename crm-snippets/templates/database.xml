@@ -8,7 +8,7 @@
 <configuration>
   <crm_config>
     <cluster_property_set id="cib-bootstrap-options">
-      <nvpair name="transition-delay" value="100ms" id="cib-bootstrap-options-transition-delay" />
+      <nvpair name="transition-delay" value="250ms" id="cib-bootstrap-options-transition-delay" />
     </cluster_property_set>
   </crm_config>
   <resources>

@@ -205,6 +205,7 @@ static const struct health *sample_health(const struct ipc_response *r)
 	static const char *const down[] = { "" };
 	static struct health h;
 	static const struct health_service running = { "", "", &h.node[0] };
+	static const struct health_copy copy = { "", &h.node[1], ANSWER_NO, "" };
 
 	h = *health_judge(r);
 	h.verdict = HEALTH_UNPROTECTED;
@@ -215,6 +216,8 @@ static const struct health *sample_health(const struct ipc_response *r)
 	h.down_count = ARRAY_SIZE(down);
 	h.running = &running;
 	h.running_count = 1;
+	h.copies = &copy;
+	h.copy_count = 1;
 	h.fatal_nodes = h.fatal_arbiters = h.lost = 0;
 	return &h;
 }

@@ -56,9 +56,7 @@ enum rc renewal_record_write(const char *dir, const struct renewal_record *r)
 	record_walk(&l, &disk);
 	line_codec_text(&l, r->cluster_name);
 	line[l.at] = 0;
-	if (statefile_write(dir, RENEWAL_RECORD_FILE, line) != RC_OK)
-		return RC_IO;
-	return statefile_flush(dir);
+	return statefile_write(dir, RENEWAL_RECORD_FILE, line);
 }
 
 struct disk_id renewal_record_disk(const struct renewal_record *r, const char *cluster_name)

@@ -26,7 +26,7 @@ enum { COMMAND_GO_ON = -1 };
 
 enum command_form { FORM_TEXT = 0, FORM_JSON, FORM_XML, FORM_PROMETHEUS, FORM_ENV };
 
-enum { COMMAND_OPTIONS_MAX = 12, COMMAND_LIST_MAX = 64 };
+enum { COMMAND_OPTIONS_MAX = 16, COMMAND_LIST_MAX = 64 };
 
 /* Values of an option that may be given several times. */
 struct command_list {

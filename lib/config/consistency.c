@@ -5,6 +5,7 @@
 #include "base/check.h"
 #include "base/number.h"
 #include "config/parser.h"
+#include "rules/algorithm.h"
 #include "rules/timing.h"
 
 void config_check_times(const struct policy *y, struct config_problems *problems)
@@ -131,7 +132,7 @@ static void config_check_votes(struct config_parser *p)
 	bool has_expected = text != nullptr && strcmp(text, "0") != 0;
 	uint32_t before = p->problems->count;
 	uint32_t total = config_total_votes(p->c);
-	uint32_t needed = p->c->policy.algorithm == ALGORITHM_LMS ? total - 1 : 1;
+	uint32_t needed = algorithm_device_votes(p->c->policy.algorithm, total);
 	uint64_t expected = 0;
 	uint64_t n;
 

@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/util.h"
+
 enum {
 	COROSYNC_CONF_KEY_MIN = 3,
 	COROSYNC_CONF_LINE_SIZE = 511, /* corosync's limit is 512 with the newline */
@@ -38,6 +40,44 @@ static char *corosync_conf_trim(char *p)
 	return p;
 }
 
+/* corosync keeps this key of a section interface only in the names of the others. */
+static bool is_link_number(const char *name)
+{
+	return strcmp(name, "linknumber") == 0 || strcmp(name, "ringnumber") == 0;
+}
+
+/* Look ahead through the section interface that the current line opens.
+ * returns: the number of its link, which is 0 if it names none. */
+static unsigned long find_link_number(const struct corosync_conf_reader *f)
+{
+	unsigned long number = 0;
+	unsigned depth = 1;
+
+	for (const char *at = f->line + f->length; at < f->end && depth != 0;) {
+		const char *newline = memchr(at, '\n', (size_t)(f->end - at));
+		const char *end = newline != nullptr ? newline + 1 : f->end;
+		char raw[COROSYNC_CONF_LINE_SIZE] = "";
+		char *line, *colon;
+
+		memcpy(raw, at, min_u64((uint64_t)(end - at), sizeof(raw) - 1));
+		at = end;
+		line = corosync_conf_trim(raw);
+		colon = strchr(line, ':');
+		if (line[0] == '#')
+			continue;
+		if (strchr(line, '{') != nullptr) {
+			depth++;
+		} else if (strcmp(line, "}") == 0) {
+			depth--;
+		} else if (colon != nullptr && depth == 1) {
+			*colon = 0;
+			if (is_link_number(corosync_conf_trim(line)))
+				number = strtoul(colon + 1, nullptr, 10);
+		}
+	}
+	return number;
+}
+
 static enum rc open_section(struct corosync_conf_reader *f, char *name)
 {
 	size_t length = strlen(f->prefix);
@@ -64,6 +104,9 @@ static enum rc open_section(struct corosync_conf_reader *f, char *name)
 	if (node)
 		n = snprintf(f->prefix + length, sizeof(f->prefix) - length, "node.%u.",
 			     f->node_count++);
+	else if (strcmp(f->prefix, "totem.") == 0 && strcmp(name, "interface") == 0)
+		n = snprintf(f->prefix + length, sizeof(f->prefix) - length, "interface.%lu.",
+			     find_link_number(f));
 	else
 		n = snprintf(f->prefix + length, sizeof(f->prefix) - length, "%s.", name);
 	if (n < 0 || (size_t)n >= sizeof(f->prefix) - length)
@@ -121,6 +164,8 @@ static enum rc take_key(struct corosync_conf_reader *f, const char *name, const 
 	if (strlen(value) > config_value_max(key))
 		return corosync_conf_fault(f, "the value of %s is longer than %zu characters", key,
 					   config_value_max(key));
+	if (strncmp(key, CONFIG_LINK, strlen(CONFIG_LINK)) == 0 && is_link_number(name))
+		return RC_OK;
 	record_repeated_key(f->items, key, value);
 	config_add(f->items, key, value);
 	if (f->items->dropped != 0)

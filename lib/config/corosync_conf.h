@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Reads corosync.conf without a running corosync. The names of sections are joined by dots, as in
- * cmap. Nodes are numbered in the order of the file.
+ * cmap. Nodes are numbered in the order of the file, and the sections interface by their link.
  */
 #ifndef QARB_CONFIG_COROSYNC_CONF_H
 #define QARB_CONFIG_COROSYNC_CONF_H

@@ -72,7 +72,9 @@ uint64_t config_hash(const struct config *c)
 		hash_text(&hash, c->arbiter[i].name);
 	hash_unless(&hash, "workload", c->policy.workload_auto, false);
 	for (size_t i = 0; i < ARRAY_SIZE(later); i++) {
-		hash_key(&hash, &config_keys[later[i]], c);
+		/* With a qnetd, release 1.1.0 has another default. */
+		if (later[i] != KEY_cold_start || policy_has_slots(&c->policy))
+			hash_key(&hash, &config_keys[later[i]], c);
 		done[later[i]] = true;
 	}
 	hash_unless(&hash, "min_score", c->heuristics.min_score, 0);

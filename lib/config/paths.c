@@ -8,7 +8,6 @@
 #include <dirent.h>
 #include <fnmatch.h>
 #include <linux/if.h>
-#include <linux/rtnetlink.h>
 #include <netdb.h>
 #include <netinet/in.h>
 #include <stdio.h>
@@ -16,8 +15,9 @@
 #include <unistd.h>
 
 #include "arbiter/address.h"
+#include "sys/routes.h"
 
-enum { INTERFACES_MAX = 1024, PATHS_ANSWER_SIZE = 4096 }; /* a bridge has a port for each guest */
+enum { INTERFACES_MAX = 1024 }; /* a bridge has a port for each guest */
 
 struct interfaces {
 	uint32_t count;
@@ -95,6 +95,24 @@ bool paths_same_network(const void *a, const void *b, const void *mask)
 	return true;
 }
 
+const char *paths_interface_of_network(const struct ifaddrs *all, const void *address)
+{
+	uint8_t longest[sizeof(struct in6_addr)] = {};
+	const char *name = nullptr;
+
+	for (const struct ifaddrs *i = all; i != nullptr; i = i->ifa_next) {
+		uint8_t mask[sizeof(longest)] = {};
+
+		(void)paths_address(i->ifa_netmask, mask);
+		if (paths_same_network(i->ifa_addr, address, i->ifa_netmask) &&
+		    memcmp(mask, longest, sizeof(mask)) > 0) {
+			memcpy(longest, mask, sizeof(mask));
+			name = i->ifa_name;
+		}
+	}
+	return name;
+}
+
 bool paths_same_interface(const char *a, const char *b)
 {
 	size_t size = strcspn(a, ":");
@@ -133,54 +151,10 @@ bool paths_has_cable(const struct ifaddrs *all, const char *interface)
 	return !has_card;
 }
 
-/* returns: the index of the interface in the kernel's answer, or 0 if it has no route. */
-static uint32_t paths_read_route(const uint8_t *answer, size_t size)
-{
-	struct nlmsghdr head;
-	struct rtattr attribute;
-	uint32_t index = 0;
-
-	memcpy(&head, answer, sizeof(head));
-	if (head.nlmsg_type != RTM_NEWROUTE)
-		return 0;
-	for (size_t at = NLMSG_SPACE(sizeof(struct rtmsg)); at + RTA_LENGTH(sizeof(index)) <= size;
-	     at += RTA_ALIGN((size_t)attribute.rta_len)) {
-		memcpy(&attribute, answer + at, sizeof(attribute));
-		if (attribute.rta_len < sizeof(attribute))
-			break;
-		if (attribute.rta_type == RTA_OIF)
-			memcpy(&index, answer + at + RTA_LENGTH(0), sizeof(index));
-	}
-	return index;
-}
-
-/* Ask the kernel, as `ip route get` does.  returns: whether there is a route. */
+/* returns: whether there is a route. */
 static bool paths_route(const struct sockaddr *to, char interface[IF_NAMESIZE])
 {
-	struct {
-		struct nlmsghdr head;
-		struct rtmsg route;
-		struct rtattr attribute;
-		uint8_t address[sizeof(struct in6_addr)];
-	} request = { .head = { .nlmsg_type = RTM_GETROUTE, .nlmsg_flags = NLM_F_REQUEST },
-		      .route.rtm_family = (uint8_t)to->sa_family,
-		      .attribute.rta_type = RTA_DST };
-	size_t size = paths_address(to, request.address);
-	uint8_t answer[PATHS_ANSWER_SIZE];
-	int fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE);
-	ssize_t length = 0;
-
-	if (fd < 0)
-		return false;
-	request.route.rtm_dst_len = (uint8_t)(size * 8);
-	request.attribute.rta_len = (uint16_t)RTA_LENGTH(size);
-	request.head.nlmsg_len = (uint32_t)(sizeof(request) - sizeof(request.address) + size);
-	if (send(fd, &request, request.head.nlmsg_len, 0) > 0)
-		length = recv(fd, answer, sizeof(answer), 0);
-	(void)close(fd);
-	if (length < (ssize_t)sizeof(request.head))
-		return false;
-	return if_indextoname(paths_read_route(answer, (size_t)length), interface) != nullptr;
+	return if_indextoname(routes_interface_to(to), interface) != nullptr;
 }
 
 /* returns: a list for freeaddrinfo(), or nullptr. */

@@ -28,6 +28,8 @@ struct paths paths_compare(const struct config_items *items, const struct config
  * nullptr.
  */
 bool paths_same_network(const void *a, const void *b, const void *mask);
+/* returns: the interface with the smallest network that contains the address, or nullptr. */
+const char *paths_interface_of_network(const struct ifaddrs *all, const void *address);
 /* Do these names differ at most by a label, such as that of eth0:1? */
 bool paths_same_interface(const char *a, const char *b);
 /* Has this interface a carrier, and if it is stacked on network cards, one of these too? */

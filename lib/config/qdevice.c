@@ -92,7 +92,7 @@ static enum net_switch net_switch(struct config_parser *p, enum config_key_id id
 static void net_refuse_slots(struct config_parser *p)
 {
 	static const enum config_key_id features[] = { KEY_evict_on_score, KEY_on_loss,
-						       KEY_cold_start, KEY_end_consensus };
+						       KEY_end_consensus };
 
 	for (size_t i = 0; i < ARRAY_SIZE(features); i++) {
 		const struct config_key *k = &config_keys[features[i]];
@@ -102,6 +102,10 @@ static void net_refuse_slots(struct config_parser *p)
 					config_key_word(features[i], 0));
 		config_key_set(k, p->c, 0);
 	}
+	if (config_text(p, KEY_cold_start) == nullptr)
+		p->c->policy.cold_start = COLD_START_LAST;
+	if (p->c->policy.cold_start == COLD_START_ALL)
+		config_complain(p, KEY_cold_start, "must be any or last: " NEEDS_WITNESS);
 	if (p->c->watchdog[0] != 0)
 		config_complain(p, KEY_watchdog, "must be off, or left out: " NEEDS_WITNESS);
 }

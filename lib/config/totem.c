@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/number.h"
+#include "config/knet.h"
 #include "config/parser.h"
 
 /* returns: whether the node has a valid id. */
@@ -130,6 +131,7 @@ void config_take_totem(struct config_parser *p)
 					       policy->token_ms + policy->token_ms / 5);
 	policy->consensus_ms = config_value_or(p, KEY_runtime_consensus, policy->consensus_ms);
 	policy->heartbeat_ms = config_heartbeat_ms(p->items, policy->token_ms);
+	p->c->links = knet_worst_times(p->items, policy->token_ms);
 }
 
 const char *config_totem(const struct config_items *items, struct config *c,
@@ -147,9 +149,5 @@ const char *config_totem(const struct config_items *items, struct config *c,
 
 uint32_t config_total_votes(const struct config *c)
 {
-	uint32_t total = 0;
-
-	for (uint32_t i = 0; i < c->nodes.count; i++)
-		total += c->nodes.votes[i];
-	return total;
+	return nodelist_total_votes(&c->nodes);
 }

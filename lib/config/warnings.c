@@ -10,7 +10,7 @@
 #include "rules/timing.h"
 #include "wire/logline.h"
 
-/* A qnetd has no cold_start to take its place. With lms, it is a harmful setting (harm.def). */
+/* With a qnetd, cold_start covers only promoted roles. With lms, this is a harmful setting. */
 static void warn_of_wait_for_all(struct config_parser *p, const struct policy *y)
 {
 	const char *wait = config_text(p, KEY_wait_for_all);
@@ -321,7 +321,7 @@ static void warn_of_times(const struct config_items *items, const struct config 
 static void warn_of_links(const struct config_items *items, const struct config *c,
 			  struct config_problems *w)
 {
-	enum { TOKEN_MS = 1000, INTERVAL_MS = 250, TIMEOUT_MS = 1000 };
+	enum { TOKEN_MS = 1000 };
 	const char *transport = config_find(items, "totem.transport");
 	bool knet = transport == nullptr || strcmp(transport, "knet") == 0;
 	uint32_t half_ms = c->policy.token_ms / 2;
@@ -337,9 +337,8 @@ static void warn_of_links(const struct config_items *items, const struct config 
 	config_problem(w,
 		       "totem.interface.knet_ping_timeout = (not given): with a token of %u ms a "
 		       "link that does not answer for %u ms counts as broken, which happens on a "
-		       "busy machine. With one link, set this key to %d and knet_ping_interval to "
-		       "%d; with several links, raise totem.token to %d",
-		       c->policy.token_ms, half_ms, TIMEOUT_MS, INTERVAL_MS, TOKEN_MS);
+		       "busy machine. Run 'qarbctl timing --apply'",
+		       c->policy.token_ms, half_ms);
 }
 
 static void warn_of_rest(struct config_parser *p, const struct config *c)

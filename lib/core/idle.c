@@ -12,9 +12,7 @@ enum { IDLE_DOUBT_MS = 10000 };
 /* Pacemaker starts nothing on a node that is shutting down. */
 static bool pacemaker_ends(const struct arb *a)
 {
-	enum unable unable = a->standing.unable;
-
-	return unable == UNABLE_SHUTDOWN || unable == UNABLE_STOPPED || unable == UNABLE_HALTED;
+	return unable_ends_pacemaker(a->standing.unable);
 }
 
 /* The old block of a node whose service has moved here must not count. */

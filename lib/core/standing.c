@@ -122,7 +122,7 @@ static void update_unable(struct arb *a)
 	}
 	/* ocf:qarb:health turns all nodes red while the arbiters are away. The vote must not go to
 	 * the node whose agent happens to turn green first. */
-	if (reported == UNABLE_UNHEALTHY && s->unable == UNABLE_NO && a->warm && !a->quorate &&
+	if (reported == UNABLE_UNHEALTHY && s->unable == UNABLE_NO && a->cold.warm && !a->quorate &&
 	    RULE(health_outlasts_quorum))
 		return;
 	s->unable = reported;

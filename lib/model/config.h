@@ -33,22 +33,49 @@ enum workload_source { WORKLOAD_AGENT = 0, WORKLOAD_AUTO, WORKLOAD_ON, WORKLOAD_
 enum cut_off { CUT_OFF_AUTO = 0, CUT_OFF_ON, CUT_OFF_OFF };
 /* Which partition may get the first vote after the whole cluster was down. */
 enum cold_start { COLD_START_ANY = 0, COLD_START_LAST, COLD_START_ALL };
+/* How long a node waits for another one that may have newer data, if that is not known. */
+enum { COLD_WAIT_MS = 300000 };
 
 struct nodelist {
 	uint32_t count;
 	uint32_t node_id[NODES_MAX]; /* ascending */
 	uint32_t votes[NODES_MAX];
-	uint32_t device_votes; /* as configured; may be left at 0 if each node has one vote */
+	uint32_t device_votes; /* as votequorum counts them, also if the key is left out */
 };
 
-/* Do nodes with so many votes have quorum together with the configured votes of the device? */
-static inline bool nodelist_votes_suffice(const struct nodelist *nodes, uint64_t votes)
+/* The quorum of votequorum.  in: the votes of all nodes, and those of the device. */
+static inline uint32_t quorum_of_votes(uint32_t nodes, uint32_t device)
 {
-	uint64_t all = nodes->device_votes;
+	return (nodes + device) / 2 + 1;
+}
+
+static inline uint32_t nodelist_total_votes(const struct nodelist *nodes)
+{
+	uint32_t total = 0;
 
 	for (uint32_t i = 0; i < nodes->count; i++)
-		all += nodes->votes[i];
-	return 2 * (votes + nodes->device_votes) > all;
+		total += nodes->votes[i];
+	return total;
+}
+
+static inline uint32_t nodelist_quorum(const struct nodelist *nodes)
+{
+	return quorum_of_votes(nodelist_total_votes(nodes), nodes->device_votes);
+}
+
+/* Do nodes with so many votes have quorum together with the device? */
+static inline bool nodelist_votes_suffice(const struct nodelist *nodes, uint64_t votes)
+{
+	return votes + nodes->device_votes >= nodelist_quorum(nodes);
+}
+
+/* The votes that votequorum gives the device. It has a default only if each node has one vote.
+ * in: configured, quorum.device.votes, or 0 if that key is left out, as pcs does with lms. */
+static inline uint32_t nodelist_device_votes(const struct nodelist *nodes, uint32_t configured)
+{
+	if (configured != 0 || nodes->count == 0 || nodelist_total_votes(nodes) != nodes->count)
+		return configured;
+	return nodes->count - 1;
 }
 
 /* returns: the index of a node, or nodes->count if it is not listed. */
@@ -60,6 +87,12 @@ static inline uint32_t nodelist_find(const struct nodelist *nodes, uint32_t node
 		i++;
 	return i;
 }
+
+/* What knet's timers mean for a silence of the other node. Both are 0 if they are not known. */
+struct link_times {
+	uint32_t kept_ms;   /* a link stays up for at least this long */
+	uint32_t return_ms; /* afterwards, one that went down is up within this time */
+};
 
 /* The part of the configuration that the core needs. */
 struct policy {

@@ -42,6 +42,12 @@ enum unable {
 	UNABLE_COUNT
 };
 
+/* Pacemaker starts nothing on such a node until it has been started again. */
+static inline bool unable_ends_pacemaker(enum unable unable)
+{
+	return unable == UNABLE_SHUTDOWN || unable == UNABLE_STOPPED || unable == UNABLE_HALTED;
+}
+
 /* Which slot belongs to which node.  Part of the agreed value. */
 struct slot_map {
 	uint32_t count;		     /* all slots in use have an index below this */

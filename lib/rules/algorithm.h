@@ -11,4 +11,10 @@ static inline bool algorithm_admits(enum algorithm algorithm, uint64_t votes, ui
 	return algorithm != ALGORITHM_FFSPLIT || 2 * votes >= all;
 }
 
+/* The votes that the device must have.  in: all, the votes of all nodes, at least 1. */
+static inline uint32_t algorithm_device_votes(enum algorithm algorithm, uint32_t all)
+{
+	return algorithm == ALGORITHM_LMS ? all - 1 : 1;
+}
+
 #endif

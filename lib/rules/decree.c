@@ -20,20 +20,13 @@ void decree_hear(struct decree *d, const struct decree_scope *scope)
 static uint32_t lacking_votes(const struct decree_facts *f, bool with_device)
 {
 	const struct nodelist *nodes = f->nodes;
-	uint32_t device = nodes->device_votes;
-	uint32_t all = 0, present = 0, quorum;
+	uint32_t quorum = nodelist_quorum(nodes);
+	uint32_t present = with_device ? nodes->device_votes : 0;
 
 	for (uint32_t i = 0; i < nodes->count; i++) {
-		all += nodes->votes[i];
 		if (members_contain(&f->view->members, nodes->node_id[i]))
 			present += nodes->votes[i];
 	}
-	/* This is votequorum's default. */
-	if (device == 0 && all == nodes->count && all != 0)
-		device = all - 1;
-	if (with_device)
-		present += device;
-	quorum = (all + device) / 2 + 1;
 	return quorum - min_u32(quorum, present);
 }
 

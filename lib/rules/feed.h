@@ -22,6 +22,7 @@ struct voter_report {
 	struct ring_id ring;
 	struct members members;
 	bool peer_registered[NODES_MAX]; /* indexed like members.node_id */
+	bool peer_casts[NODES_MAX];	 /* likewise: its device gives it the vote */
 	bool peer_polls;		 /* the device of another member is alive */
 	bool peer_votes;		 /* and gives it the vote */
 	bool cast_vote;			 /* what votequorum counts for this node now */

@@ -129,7 +129,16 @@ enum rc statefile_write(const char *dir, const char *name, const char *line)
 	if ((size_t)snprintf(path, sizeof(path), "%s/%s", dir, name) >= sizeof(path) ||
 	    (size_t)snprintf(text, sizeof(text), "%s\n", line) >= sizeof(text))
 		return RC_IO;
-	return smallfile_replace(AT_FDCWD, path, text, 0640) ? RC_OK : RC_IO;
+	return smallfile_replace(AT_FDCWD, path, text, 0640) ? statefile_flush(dir) : RC_IO;
+}
+
+enum rc statefile_remove(const char *dir, const char *name)
+{
+	char path[PATH_SIZE];
+
+	if ((size_t)snprintf(path, sizeof(path), "%s/%s", dir, name) >= sizeof(path))
+		return RC_IO;
+	return unlink(path) == 0 || errno == ENOENT ? statefile_flush(dir) : RC_IO;
 }
 
 enum rc statefile_flush(const char *dir)

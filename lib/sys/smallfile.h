@@ -28,15 +28,17 @@ bool smallfile_replace_like(int dir, const char *name, const char *text, const s
 
 /* Holds the state that survives a restart of the daemon. */
 #define STATE_DIR "/var/lib/qarb"
-/* The ID of the node that Pacemaker must wait for after a boot. qarbd and qarbctl both write it. */
-#define AWAITED_PRIMARY_FILE "awaited-primary"
+/* With a qnetd: no other node can have served after this one (lib/pair/last.c). */
+#define LAST_NODE_FILE "last-node"
 
 /* Read a file of one line in the state directory. out: line, without the blanks, the CR
  * and the empty lines that an editor may have added at its end.
  * returns: RC_OK | RC_NOTFOUND: the file is missing, or is not exactly one line that fits. */
 enum rc statefile_read(const char *dir, const char *name, char *line, size_t size);
-/* Replace the file atomically. returns: RC_OK | RC_IO: the file is unchanged. */
+/* Replace the file atomically, or remove it.
+ * returns: RC_OK: the change survives a power cut | RC_IO: the file may have either state. */
 enum rc statefile_write(const char *dir, const char *name, const char *line);
+enum rc statefile_remove(const char *dir, const char *name);
 /* Make the present state of all files durable. returns: RC_OK | RC_IO. */
 enum rc statefile_flush(const char *dir);
 

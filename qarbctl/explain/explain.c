@@ -127,15 +127,12 @@ static void take_live(struct explain_options *o, uint32_t weight[NODES_MAX])
 /* returns: the votes of these nodes, or of all if m is nullptr, plus those of the device. */
 static uint32_t votes_of(const struct config *c, const struct members *m)
 {
-	uint32_t votes = 0, all = config_total_votes(c);
+	uint32_t votes = c->nodes.device_votes;
 
 	for (uint32_t i = 0; i < c->nodes.count; i++)
 		if (m == nullptr || members_contain(m, c->nodes.node_id[i]))
 			votes += c->nodes.votes[i];
-	if (c->device_votes != 0 || all != c->nodes.count)
-		return votes + c->device_votes;
-	/* If each node has one vote, votequorum by default uses their total minus one. */
-	return votes + (c->nodes.count > 1 ? all - 1 : 1);
+	return votes;
 }
 
 /* Format parts as 1,2/3,4. */

@@ -5,6 +5,7 @@
 #include "qarbctl/health/files.h"
 #include "qarbctl/health/inquiry.h"
 #include "rules/timing.h"
+#include "sys/clock.h"
 
 /*
  * These read only qarbd's status. Their order is not that of the output, which problem_sort()
@@ -13,10 +14,10 @@
  * the waits and warnings that any of these can cause.
  */
 static void (*const detectors[])(struct health *) = {
-	detect_nodes,		detect_arbiters,   detect_unfinished_change,
-	detect_nodes_off,	detect_fencing,	   detect_pacemaker,
-	detect_hangs,		detect_vote_waits, detect_settings,
-	detect_status_warnings, detect_slow_line,  detect_rest,
+	detect_strangers,  detect_nodes,    detect_arbiters,	    detect_unfinished_change,
+	detect_nodes_off,  detect_fencing,  detect_pacemaker,	    detect_hangs,
+	detect_vote_waits, detect_settings, detect_status_warnings, detect_slow_line,
+	detect_rest,	   detect_network,
 };
 /*
  * These ask other programs, and find h->verdict as the first table has left it. Facts come before
@@ -44,6 +45,22 @@ static void (*const slow_detectors[])(struct health *) = {
 };
 
 static struct health health, *const h = &health;
+static bool keeps_answers;
+
+void health_keep_answers(void)
+{
+	keeps_answers = true;
+}
+
+/* No answer expires during an examination, or a slow node would do its work several times. */
+static void begin(const struct ipc_response *r)
+{
+	uint64_t asked_ms = keeps_answers ? h->asked_ms : clock_now_ms();
+
+	keeps_answers = false;
+	health_file_forget();
+	*h = (struct health){ .r = r, .s = &r->status, .asked_ms = asked_ms };
+}
 
 static void survey_arbiter(struct health_node *n, uint32_t k)
 {
@@ -95,6 +112,10 @@ static void survey_node(struct health_node *n, uint32_t i)
 	(void)snprintf(n->name, NAME_SIZE, "%s", status_node_called(h->s, n->node_id));
 	for (uint32_t k = 0; k < a->arbiter_count; k++)
 		survey_arbiter(n, k);
+	if ((h->s->strange_nodes & slot_bit(i)) != 0) {
+		n->elsewhere = all;
+		n->reached = n->lost = 0;
+	}
 	if (n->node_id == a->node_id) {
 		h->self = slot_bit(i);
 		h->this_node = n;
@@ -131,8 +152,7 @@ static bool explains_lost_quorum(void)
 
 static const struct health *judge(const struct ipc_response *r, bool may_accept)
 {
-	health_file_forget();
-	*h = (struct health){ .r = r, .s = &r->status };
+	begin(r);
 	h->may_accept = may_accept && h->s->arb.quorate;
 	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++)
 		if (h->s->disk[k].storage != STORAGE_WORKS && !h->s->arb.disk[k].idle)
@@ -183,8 +203,7 @@ static const struct health *judge_without_status(const struct ctl_reply *reply, 
 {
 	static struct ipc_response nothing;
 
-	health_file_forget();
-	*h = (struct health){ .r = &nothing, .s = &nothing.status };
+	begin(&nothing);
 	detect_no_status(h, reply);
 	if (examine)
 		detect_stopped_services(h);

@@ -5,7 +5,6 @@
 #include <unistd.h>
 
 #include "cib/fencing/fences_first.h"
-#include "cib/scheduler/score.h"
 #include "client/peer.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/shared/ctl.h"
@@ -54,14 +53,14 @@ bool health_pacemaker_is_configured(void)
 	return health_pacemaker_is_installed() && access(FENCES_FIRST_SAVED ".sig", F_OK) == 0;
 }
 
-bool health_pacemaker_keeps_scores(void)
+const struct cibscore_kept *health_kept_scores(void)
 {
-	static bool keeps_scores;
+	static struct cibscore_kept kept;
 
 	if (!scores_are_read)
-		keeps_scores = cibscore_any_is_permanent(FENCES_FIRST_SAVED);
+		kept = cibscore_read_kept(FENCES_FIRST_SAVED);
 	scores_are_read = true;
-	return keeps_scores;
+	return &kept;
 }
 
 void health_file_forget(void)

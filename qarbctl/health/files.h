@@ -4,6 +4,7 @@
 #ifndef QARBCTL_HEALTH_FILES_H
 #define QARBCTL_HEALTH_FILES_H
 
+#include "cib/scheduler/score.h"
 #include "config/corosync_conf.h"
 
 struct health_file {
@@ -19,7 +20,7 @@ void health_file_forget(void);
 bool health_pacemaker_is_installed(void);
 /* Whether it has also saved a CIB on this node. */
 bool health_pacemaker_is_configured(void);
-/* Whether that CIB has permanent promotion scores. It is read once, like corosync.conf. */
-bool health_pacemaker_keeps_scores(void);
+/* returns: the permanent promotion scores of that CIB. It is read once, like corosync.conf. */
+const struct cibscore_kept *health_kept_scores(void);
 
 #endif

@@ -96,7 +96,7 @@ void inquiry_ask(struct health *h)
 {
 	uint64_t nodes = nodes_to_ask(h);
 
-	if (nodes == inquiry.asked && clock_now_ms() < keep_until_ms)
+	if (nodes == inquiry.asked && h->asked_ms < keep_until_ms)
 		return;
 	if (nodes != inquiry.asked)
 		forget_answers();

@@ -53,30 +53,36 @@ struct kept_answer {
 	char *text; /* this and root are nullptr if the program has failed */
 	xmlNode *root;
 	bool hangs; /* the program has used up its time */
+	time_t asked_at;
 	uint64_t keep_until_ms;
 	struct ring_id ring;
 };
 
 static struct kept_answer cib, state;
+static uint64_t cib_digest;
 
-static void renew(const struct health *h, struct kept_answer *a, char *(*ask)(uint32_t timeout_ms))
+/* returns: whether it has asked. */
+static bool renew(const struct health *h, struct kept_answer *a, char *(*ask)(uint32_t timeout_ms))
 {
 	uint64_t now_ms = clock_now_ms();
 
-	if (now_ms < a->keep_until_ms && ring_same(&a->ring, &h->s->arb.view.ring))
-		return;
+	if (h->asked_ms < a->keep_until_ms && ring_same(&a->ring, &h->s->arb.view.ring))
+		return false;
 	free(a->text);
 	cibxml_free(a->root);
 	a->ring = h->s->arb.view.ring;
+	a->asked_at = time(nullptr);
 	a->text = ask(health_wait_ms(h));
 	a->root = a->text != nullptr ? cibxml_parse(a->text) : nullptr;
 	a->hangs = a->text == nullptr && clock_now_ms() >= now_ms + health_wait_ms(h);
 	a->keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
+	return true;
 }
 
 const char *health_cib(const struct health *h)
 {
-	renew(h, &cib, crmcheck_cib);
+	if (renew(h, &cib, crmcheck_cib))
+		cib_digest = cib.text != nullptr ? cibsimulate_digest_cib(cib.text, cib.root) : 0;
 	return cib.text;
 }
 
@@ -87,7 +93,12 @@ const xmlNode *health_cib_root(void)
 
 uint64_t health_cib_digest(void)
 {
-	return cib.text != nullptr ? cibsimulate_digest_cib(cib.text, cib.root) : 0;
+	return cib_digest;
+}
+
+time_t health_cib_read_at(void)
+{
+	return cib.asked_at;
 }
 
 bool health_cib_hangs(void)
@@ -97,6 +108,6 @@ bool health_cib_hangs(void)
 
 const xmlNode *health_crm_mon(const struct health *h)
 {
-	renew(h, &state, crmcheck_state);
+	(void)renew(h, &state, crmcheck_state);
 	return state.root;
 }

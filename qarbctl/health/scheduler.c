@@ -2,9 +2,25 @@
 #include "qarbctl/health/scheduler.h"
 
 #include "cli/text.h"
+#include "qarbctl/health/health.h"
 #include "sys/clock.h"
 
 enum { SCHEDULER_RETRY_MS = 60000 }; /* after a simulation has failed */
+
+struct cibloss_cluster *scheduler_cluster(const char *cib)
+{
+	static struct cibloss_cluster cluster;
+	static uint64_t digest;
+
+	if (digest != health_cib_digest() || cluster.failure != nullptr) {
+		if (digest != 0)
+			cibloss_close(&cluster);
+		cibloss_open(&cluster, cib, SCHEDULER_LIMIT_MS);
+		digest = health_cib_digest();
+	}
+	cluster.deadline_ms = clock_now_ms() + SCHEDULER_LIMIT_MS;
+	return &cluster;
+}
 
 uint64_t scheduler_keep_until_ms(const struct cibloss_cluster *l)
 {

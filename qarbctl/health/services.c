@@ -97,3 +97,36 @@ const char *services_text(const struct health *h, const struct health_node *n)
 		return text_make("%s and %u more", text, more);
 	return text[0] != 0 ? text : "-";
 }
+
+static const char *services_copy_text(const struct health_copy *c)
+{
+	if (c->can_take_over == ANSWER_YES)
+		return text_make("%s: yes", c->name);
+	if (c->can_take_over == ANSWER_NO)
+		return text_make("%s: NO, %s", c->name, c->reason);
+	return text_make("%s: %s", c->name, c->reason);
+}
+
+const char *services_takeover_text(const struct health *h, const struct health_node *n)
+{
+	static const enum answer order[] = { ANSWER_NO, ANSWER_SILENT, ANSWER_YES };
+	const char *text = "";
+	uint32_t more = 0;
+
+	for (size_t k = 0; k < ARRAY_SIZE(order); k++) {
+		for (uint32_t i = 0; i < h->copy_count; i++) {
+			const struct health_copy *c = &h->copies[i];
+
+			if (c->node != n || c->can_take_over != order[k])
+				continue;
+			if (strlen(text) >= 2 * (size_t)SERVICES_WIDTH)
+				more++;
+			else
+				text = text_make("%s%s%s", text, text[0] != 0 ? "; " : "",
+						 services_copy_text(c));
+		}
+	}
+	if (more != 0)
+		return text_make("%s; and %u more", text, more);
+	return text[0] != 0 ? text : "-";
+}

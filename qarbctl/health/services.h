@@ -9,5 +9,7 @@
 void services_list(struct health *h, xmlXPathContext *x);
 /* returns: the services of a node for the table, as text_make(). */
 const char *services_text(const struct health *h, const struct health_node *n);
+/* The same for the column that says whether its copies can take over. */
+const char *services_takeover_text(const struct health *h, const struct health_node *n);
 
 #endif

@@ -30,13 +30,17 @@ static size_t arbiter_width(const struct health *h, uint32_t k)
 	return (size_t)max_u64(strlen(h->s->disk[k].name), strlen("LOST 100 days"));
 }
 
-static void print_row(const struct health *h, uint32_t i, size_t width, size_t runs_width)
+struct widths {
+	size_t name, runs, takeover;
+};
+
+static void print_row(const struct health *h, uint32_t i, const struct widths *w)
 {
 	static const char *const votes[] = { "?", "NO", "yes" };
 	const struct health_node *n = &h->node[i];
 	bool member = (h->members & slot_bit(i)) != 0;
 
-	print_cell(PLAIN, width, n->name);
+	print_cell(PLAIN, w->name, n->name);
 	print_cell(member ? PLAIN : RED, strlen("MEMBER"), member ? "yes" : "NO");
 	print_cell(n->vote == ANSWER_NO ? RED : PLAIN, strlen("VOTE"), votes[n->vote]);
 	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++) {
@@ -50,6 +54,8 @@ static void print_row(const struct health *h, uint32_t i, size_t width, size_t r
 			text = "SLOW";
 		else if (n == h->this_node && status_failure(h->s, k) == FAILURE_NOT_SHARED)
 			text = "NOT SHARED";
+		else if (lost && status_is_unasked(h->s))
+			text = "not asked";
 		else if (elsewhere)
 			text = "OTHER";
 		else if (lost)
@@ -59,26 +65,33 @@ static void print_row(const struct health *h, uint32_t i, size_t width, size_t r
 		print_cell(lost || no_storage ? RED : PLAIN, arbiter_width(h, k), text);
 	}
 	if (h->running != nullptr)
-		print_cell(PLAIN, runs_width, services_text(h, n));
+		print_cell(PLAIN, w->runs, services_text(h, n));
+	if (h->copy_count != 0)
+		print_cell(PLAIN, w->takeover, services_takeover_text(h, n));
 	print_cell(PLAIN, 0, text_make("%s\n", n->note));
 }
 
 void health_print_table(const struct health *h, uint32_t rows)
 {
-	size_t width = strlen("NODE"), runs_width = strlen("RUNS");
+	struct widths w = { strlen("NODE"), strlen("RUNS"), strlen("CAN TAKE OVER") };
 
 	for (uint32_t i = 0; i < h->s->node_count; i++) {
-		width = (size_t)max_u64(width, strlen(h->node[i].name));
-		runs_width = (size_t)max_u64(runs_width, strlen(services_text(h, &h->node[i])));
+		const struct health_node *n = &h->node[i];
+
+		w.name = (size_t)max_u64(w.name, strlen(n->name));
+		w.runs = (size_t)max_u64(w.runs, strlen(services_text(h, n)));
+		w.takeover = (size_t)max_u64(w.takeover, strlen(services_takeover_text(h, n)));
 	}
-	(void)printf("%-*s  MEMBER  VOTE  ", (int)width, "NODE");
+	(void)printf("%-*s  MEMBER  VOTE  ", (int)w.name, "NODE");
 	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++)
 		print_cell(PLAIN, arbiter_width(h, k), h->s->disk[k].name);
 	if (h->running != nullptr)
-		print_cell(PLAIN, runs_width, "RUNS");
+		print_cell(PLAIN, w.runs, "RUNS");
+	if (h->copy_count != 0)
+		print_cell(PLAIN, w.takeover, "CAN TAKE OVER");
 	print_cell(PLAIN, 0, "\n");
 	for (uint32_t i = 0; i < min_u32(h->s->node_count, rows); i++)
-		print_row(h, i, width, runs_width);
+		print_row(h, i, &w);
 	if (rows < h->s->node_count)
 		(void)printf("and %u more: see 'qarbctl health'\n", h->s->node_count - rows);
 }

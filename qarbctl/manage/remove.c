@@ -4,6 +4,7 @@
 #include "qarbctl/change/edit/device.h"
 #include "qarbctl/change/qdevice/giveback.h"
 #include "qarbctl/change/edit/revert.h"
+#include "qarbctl/node/boot_wait.h"
 #include "qarbctl/node/unfinished.h"
 
 static const char remove_help[] =
@@ -28,6 +29,17 @@ static const char *remove_unfinished_goal(bool no_device)
 	return text;
 }
 
+/* Without qarbd nothing would keep this node from serving its old data. */
+static void remove_refuse_if_waiting(void)
+{
+	const struct ipc_status *s = local_ask_qarbd();
+
+	if (boot_wait_reason() != nullptr || (s != nullptr && s->arb.reason == REASON_COLD_START))
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "this node waits for one that may have newer data, and would serve "
+			     "without qarb: first end the wait as 'qarbctl health' says");
+}
+
 int remove_main(int argc, char **argv)
 {
 	static struct conf f;
@@ -44,6 +56,8 @@ int remove_main(int argc, char **argv)
 
 	ctl_parse(&line, &argc, &argv);
 	change_begin(&f);
+	if (!unfinished_exists())
+		remove_refuse_if_waiting();
 	if (!no_device && !unfinished_exists())
 		code = giveback_if_alone(&o, &f);
 	if (code != COMMAND_GO_ON)

@@ -16,7 +16,7 @@ static const struct {
 	{ KEY_tie_breaker, true },
 	{ KEY_workload_source, false },
 	{ KEY_gateway, false },
-	{ KEY_cold_start, true },
+	{ KEY_cold_start, false },
 	{ KEY_dead_ms, false },
 	{ KEY_outage_ms, false },
 	{ KEY_rest_ms, true },

@@ -10,6 +10,7 @@
 
 #include "config/corosync_conf.h"
 #include "qarbctl/change/edit/revert.h"
+#include "qarbctl/change/tasks/transition_delay.h"
 #include "qarbctl/node/unfinished.h"
 
 static const char undo_help[] =
@@ -86,6 +87,20 @@ int undo_unfinished(struct change_options *o, struct conf *f)
 	return undo_steps(o, f, undo_find_goal(o, f));
 }
 
+static void undo_delay(struct change_options *o, struct conf *f)
+{
+	enum transition_delay delay = transition_delay_ask();
+
+	if (delay == DELAY_ADVISED && !node_same(f->text, f->origin))
+		o->drops_delay = true;
+	else if (delay == DELAY_ADVISED || delay == DELAY_UNKNOWN)
+		config_problem(&f->notes,
+			       "transition-delay stays. While Pacemaker runs, this removes "
+			       "it: " TRANSITION_DELAY_REMOVE);
+	else if (delay != DELAY_UNSET)
+		config_problem(&f->notes, "transition-delay stays as it is: it was edited since.");
+}
+
 static int undo_finished(struct change_options *o, struct conf *f)
 {
 	static struct node_file before, after, present;
@@ -107,6 +122,8 @@ static int undo_finished(struct change_options *o, struct conf *f)
 	else
 		revert_change(f, last);
 	f->taken_over = last.before_taken_over;
+	if (last.added_delay)
+		undo_delay(o, f);
 	/* Then there is no plan that would show the notes. */
 	if (node_same(f->text, f->origin) && f->taken_over == f->origin_taken_over)
 		corosync_conf_show(stdout, "note: ", &f->notes);

@@ -1,119 +1,67 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Without quorum, Pacemaker can only stop what it finds. A database that has crashed fails that
- * stop, so its node would fence itself at each boot. And after a power cut, a standby that lagged
- * must not be promoted only because it boots faster than the primary.
- *
- * Only the first seconds of the wait block Pacemaker's start job. Then systemd skips that job, so
- * that the boot or `pcs cluster start` can end, and this process starts Pacemaker later.
+ * The hold blocks Pacemaker's start job, so that the units that follow it wait too. A command must
+ * not hang, so qarb-wait.service ends its job, and queues another.
  */
 #include "qarbctl/node/boot_wait.h"
 
 #include <corosync/cpg.h>
+#include <signal.h>
 #include <string.h>
-#include <time.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "cib/fencing/fences_first.h"
-#include "cib/property.h"
+#include "cib/xml.h"
 #include "qarbctl/node/unit.h"
-#include "qarbctl/status/text.h"
+#include "rules/hold.h"
 #include "sys/clock.h"
-#include "sys/notify.h"
 #include "sys/smallfile.h"
 
+#define BOOT_WAIT_DIR "/run/qarb-wait"
+/* It exists while the start is held back. */
+#define BOOT_WAIT_REASON BOOT_WAIT_DIR "/reason"
+/* Pacemaker's start has been asked for since the boot. */
+#define BOOT_WAIT_ASKED "/run/qarb-wait-asked"
 /* pacemaker.service has the condition that this file does not exist. */
-#define BOOT_WAIT_REASON "/run/qarb-wait/reason"
+#define BOOT_WAIT_SKIP "/run/qarb-wait-command/skip"
 /* A Pacemaker may have left services, which the next one must be able to stop. */
 #define BOOT_WAIT_SERVICES_LEFT "/run/qarb-services-left"
-/* The ID of the awaited node. The arbiter forgets it as soon as this node has the vote, and a qnetd
- * never knows it. */
-#define BOOT_WAIT_PRIMARY STATE_DIR "/" AWAITED_PRIMARY_FILE
-/* A node that boots later learns that ID from a process group of corosync: it follows this name. */
-#define BOOT_WAIT_GROUP "qarb-wait-"
-/* The nodes whose Pacemaker waits for nothing but this process. */
-#define BOOT_WAIT_READY_GROUP "qarb-ready"
+/* Process groups of corosync: the nodes that are held, and Pacemaker's controllers. */
+#define BOOT_WAIT_HELD_GROUP "qarb-ready"
+#define BOOT_WAIT_PACEMAKER_GROUP "crmd"
 
 enum {
-	BOOT_WAIT_BLOCK_MS = 10000,
-	BOOT_WAIT_PRIMARY_MS = 300000,
-	BOOT_WAIT_SILENCE_MS = 30000, /* a qarbd that is silent for longer does not just restart */
-	BOOT_WAIT_POLL_MS = 500,
+	BOOT_WAIT_BLOCK_MS = 10000, /* for a command */
+	BOOT_WAIT_POLL_MS = 200,
+	BOOT_WAIT_GAP_MS = 1000,
 	BOOT_WAIT_JOINED_MS = 300000, /* a Pacemaker that has run for so long has joined */
 };
 
-enum awaited { AWAITS_NOTHING, AWAITS_QUORUM, AWAITS_PRIMARY, AWAITS_MEMBER };
-
-struct boot_wait {
-	uint64_t begin_ms;
-	uint64_t answered_ms; /* the last status of qarbd */
-	uint32_t primary_id;  /* 0: none */
-	uint32_t joined_id;   /* in the name of the group that this process has joined */
-	const char *primary_name;
-	cpg_handle_t ready; /* 0: not in BOOT_WAIT_READY_GROUP */
-	bool is_pair;
-	enum awaited held_for;	/* in BOOT_WAIT_REASON */
-	enum awaited announced; /* in the log */
+static const char *const boot_wait_sentences[] = {
+	[HOLD_QUORUM] = "Pacemaker starts when this node has quorum",
+	[HOLD_MISSING] = "Pacemaker waits for a missing node, which may have newer data",
+	[HOLD_MEMBERS] = ("Pacemaker waits up to five minutes for its start on the other members, "
+			  "which may have newer data"),
+	[HOLD_NEWER] = "Pacemaker waits for its start on the other members, which have newer data",
 };
 
-static bool cib_has_roles(xmlHashTable *ids, const xmlNode *configuration)
-{
-	const xmlNode *resources = cibxml_child(configuration, "resources");
-
-	for (const xmlNode *n = resources; n != nullptr; n = cibxml_walk(resources, n)) {
-		if (cibxml_is(n, "master") ||
-		    cibvalue_number(cibxml_attribute(n, "promoted-max"), 0) > 0)
-			return true;
-		if (cibxml_is(n, "clone") &&
-		    cibvalue_truth(cibxml_meta(ids, configuration, n, "promotable", nullptr)) == 1)
-			return true;
-	}
-	return false;
-}
-
-static bool cib_needs_the_wait(void)
-{
-	xmlNode *cib = cibxml_read(FENCES_FIRST_SAVED);
-	const xmlNode *configuration = cibxml_child(cib, "configuration");
-	xmlHashTable *ids = cibxml_index(configuration);
-	const char *policy = cibproperty_get(ids, configuration, "no-quorum-policy").value;
-	bool needed = cib_has_roles(ids, configuration) && !cibvalue_is(policy, "ignore");
-
-	xmlHashFree(ids, nullptr);
-	cibxml_free(cib);
-	return needed;
-}
-
+/* If systemctl cannot answer, the hold applies. */
 static bool boot_wait_applies(void)
 {
-	return cib_needs_the_wait() && unit_has("qarbd", "ActiveState", "active") &&
-	       unit_has("pacemaker", "ActiveState", "inactive") &&
+	return fences_first_decide(FENCES_FIRST_SAVED).has_roles &&
+	       !unit_has("qarbd", "ActiveState", "inactive") &&
+	       !unit_has("qarbd", "ActiveState", "failed") &&
+	       !unit_has("qarb-wait", "LoadState", "masked") &&
 	       access(BOOT_WAIT_SERVICES_LEFT, F_OK) != 0;
 }
 
-/* returns: what follows the prefix in the name of a process group of any member, or nullptr. */
-static const char *group_find(const char *prefix)
-{
-	const char *line = LOCAL_ASK("corosync-cpgtool") ? strstr(local_output, prefix) : nullptr;
-
-	if (line == nullptr || line == local_output || line[-1] != '\n')
-		return nullptr;
-	return line + strlen(prefix);
-}
-
-static struct cpg_name group_named(const char *name)
-{
-	struct cpg_name group = {};
-
-	group.length = (uint32_t)snprintf(group.value, sizeof(group.value), "%s", name);
-	return group;
-}
-
 /* The membership ends with this process. returns: its handle, or 0. */
-static cpg_handle_t group_join(const char *name)
+static cpg_handle_t join_held_group(void)
 {
 	static cpg_callbacks_t none;
-	const struct cpg_name group = group_named(name);
+	static const struct cpg_name group = { sizeof(BOOT_WAIT_HELD_GROUP) - 1,
+					       BOOT_WAIT_HELD_GROUP };
 	cpg_handle_t handle = 0;
 
 	if (cpg_initialize(&handle, &none) == CS_OK && cpg_join(handle, &group) == CS_OK)
@@ -122,132 +70,53 @@ static cpg_handle_t group_join(const char *name)
 	return 0;
 }
 
-/* If that fails, other nodes only wait less. */
-static void share_primary(struct boot_wait *w)
+/* Pacemaker counts the final zero as part of a name. */
+static bool group_is(const struct cpg_name *group, const char *name)
 {
-	static cpg_handle_t handle;
+	size_t length = strnlen(group->value, min_u32(group->length, sizeof(group->value)));
 
-	if (w->joined_id == w->primary_id)
-		return;
-	(void)cpg_finalize(handle);
-	handle = group_join(text_make(BOOT_WAIT_GROUP "%u", w->primary_id));
-	if (handle != 0)
-		w->joined_id = w->primary_id;
+	return length == strlen(name) && memcmp(group->value, name, length) == 0;
 }
 
-/* A member's Pacemaker can start much later than its corosync, as when it waits for the time. */
-static bool members_are_ready(struct boot_wait *w, const struct ipc_status *s)
+/* in and out: handle, 0 unless this process is in its group. If corosync does not answer, no other
+ * node is known to be held or to run Pacemaker. */
+static void read_groups(cpg_handle_t *handle, struct hold_facts *f)
 {
-	const struct members *members = &s->arb.view.members;
-	struct cpg_name group = group_named(BOOT_WAIT_READY_GROUP);
-	struct cpg_address list[CPG_MEMBERS_MAX];
-	struct members ready = {};
-	int count = CPG_MEMBERS_MAX;
+	struct cpg_iteration_description_t member;
+	cpg_iteration_handle_t all;
 
-	if (cpg_membership_get(w->ready, &group, list, &count) != CS_OK) {
-		(void)cpg_finalize(w->ready);
-		w->ready = 0;
-		count = 0;
+	if (*handle == 0)
+		*handle = join_held_group();
+	switch (cpg_iteration_initialize(*handle, CPG_ITERATION_ALL, nullptr, &all)) {
+	case CS_OK:
+		break;
+	case CS_ERR_TRY_AGAIN:
+		return;
+	default:
+		(void)cpg_finalize(*handle);
+		*handle = 0;
+		return;
 	}
-	(void)members_add(&ready, s->arb.node_id);
-	for (int i = 0; i < count; i++)
-		(void)members_add(&ready, list[i].nodeid);
-	for (uint32_t i = 0; i < members->count; i++)
-		if (!members_contain(&ready, members->node_id[i]))
-			return false;
-	return true;
+	while (cpg_iteration_next(all, &member) == CS_OK) {
+		if (group_is(&member.group, BOOT_WAIT_HELD_GROUP))
+			(void)members_add(&f->held, member.nodeid);
+		if (group_is(&member.group, BOOT_WAIT_PACEMAKER_GROUP))
+			f->pacemaker_runs = true;
+	}
+	(void)cpg_iteration_finalize(all);
 }
 
-static uint32_t find_primary(const struct boot_wait *w, const struct ipc_status *s)
-{
-	const char *awaited_by_others;
-
-	/* That is newer than the record of an earlier boot. */
-	if (s->arb.last_primary != 0)
-		return s->arb.last_primary;
-	if (w->primary_id != 0 || !s->arb.quorate)
-		return w->primary_id;
-	awaited_by_others = group_find(BOOT_WAIT_GROUP);
-	return awaited_by_others != nullptr ? (uint32_t)strtoul(awaited_by_others, nullptr, 10) : 0;
-}
-
-static void note_primary(struct boot_wait *w, const struct ipc_status *s)
-{
-	uint32_t primary_id = find_primary(w, s);
-
-	if (primary_id == 0)
-		return;
-	if (primary_id != w->primary_id)
-		(void)local_write(BOOT_WAIT_PRIMARY, text_make("%u\n", primary_id), 0644);
-	if (primary_id != w->primary_id || w->primary_name == nullptr)
-		w->primary_name = text_make("%s", status_node_called(s, primary_id));
-	w->primary_id = primary_id;
-	share_primary(w);
-}
-
-static bool may_await_nodes(const struct boot_wait *w, const struct ipc_status *s)
-{
-	/* With a qnetd, nobody has chosen that value: there is no other. */
-	if (policy_has_slots(&s->arb.policy) && s->arb.policy.cold_start == COLD_START_ANY)
-		return false;
-	if (s->arb.alone || clock_now_ms() - w->begin_ms >= BOOT_WAIT_PRIMARY_MS)
-		return false;
-	/* A Pacemaker that runs decides anyway, and delays services until this node has joined. */
-	return group_find("crmd") == nullptr;
-}
-
-static bool primary_may_be_missing(const struct boot_wait *w, const struct ipc_status *s)
-{
-	if (s->arb.view.members.count >= s->node_count)
-		return false;
-	if (w->primary_id != 0)
-		return !members_contain(&s->arb.view.members, w->primary_id);
-	if (!policy_has_slots(&s->arb.policy))
-		return false;
-	/* Two of three nodes have quorum before they have read the arbiter. */
-	return s->arb.adopt_at_ms == 0 && !status_current(s) &&
-	       clock_now_ms() - w->begin_ms < BOOT_WAIT_BLOCK_MS;
-}
-
-static enum awaited boot_wait_look(struct boot_wait *w)
+static enum hold_reason boot_wait_look(struct hold *h, cpg_handle_t *groups)
 {
 	const struct ipc_status *s = local_ask_qarbd();
+	struct hold_facts f = { .now_ms = clock_now_ms() };
 
-	if (s == nullptr)
-		return clock_now_ms() < w->answered_ms + BOOT_WAIT_SILENCE_MS ? AWAITS_QUORUM
-									      : AWAITS_NOTHING;
-	w->answered_ms = clock_now_ms();
-	w->is_pair = s->node_count == 2;
-	if (w->ready == 0)
-		w->ready = group_join(BOOT_WAIT_READY_GROUP);
-	note_primary(w, s);
-	if (!s->arb.quorate)
-		return AWAITS_QUORUM;
-	if (!may_await_nodes(w, s))
-		return AWAITS_NOTHING;
-	if (primary_may_be_missing(w, s))
-		return AWAITS_PRIMARY;
-	return members_are_ready(w, s) ? AWAITS_NOTHING : AWAITS_MEMBER;
-}
-
-static const char *boot_wait_sentence(const struct boot_wait *w, enum awaited awaited)
-{
-	uint64_t left_ms = w->begin_ms + BOOT_WAIT_PRIMARY_MS - clock_now_ms();
-	time_t end = time(nullptr) + (time_t)(left_ms / 1000);
-	char until[16] = "";
-	struct tm local;
-
-	if (awaited == AWAITS_QUORUM)
-		return "Pacemaker starts when this node has quorum, which the recovery of a "
-		       "database needs";
-	if (localtime_r(&end, &local) != nullptr)
-		(void)strftime(until, sizeof(until), "%H:%M:%S", &local);
-	if (awaited == AWAITS_MEMBER)
-		return text_make("Pacemaker waits until %s for its start on the other members, "
-				 "which may have newer data",
-				 until);
-	return text_make("Pacemaker waits until %s for %s, which may have newer data", until,
-			 w->primary_name != nullptr ? w->primary_name : "a missing node");
+	if (s != nullptr) {
+		f.status = &s->arb;
+		f.node_count = s->node_count;
+		read_groups(groups, &f);
+	}
+	return hold_look(h, &f);
 }
 
 static bool boot_wait_holds(void)
@@ -255,69 +124,86 @@ static bool boot_wait_holds(void)
 	return access(BOOT_WAIT_REASON, F_OK) == 0;
 }
 
-/* The file outlasts a crash of this process, so that Pacemaker does not start then. */
-static bool boot_wait_hold(struct boot_wait *w, enum awaited awaited)
+/* Even at a stop, systemd runs the next step, which fails while the file exists. */
+static void end_at_stop(int)
 {
-	w->held_for = awaited;
-	return local_write(BOOT_WAIT_REASON, text_make("%s\n", boot_wait_sentence(w, awaited)),
-			   0644);
+	(void)unlink(BOOT_WAIT_REASON);
+	_exit(0);
 }
 
-static void boot_wait_announce(struct boot_wait *w, enum awaited awaited)
+static bool announce(enum hold_reason reason)
 {
 	static const char way_out[] = ". If the missing nodes are off and stay off, "
 				      "'qarbctl alone --others-are-off' ends the wait";
+	bool lacks_nodes = reason == HOLD_QUORUM || reason == HOLD_MISSING;
 
-	(void)printf("%s: see 'qarbctl health'%s\n", boot_wait_sentence(w, awaited),
-		     awaited == AWAITS_MEMBER ? "" : way_out);
+	(void)printf("%s: see 'qarbctl health'%s\n", boot_wait_sentences[reason],
+		     lacks_nodes ? way_out : "");
 	(void)fflush(stdout);
-	w->announced = awaited;
-}
-
-static void release_job(void)
-{
-	while (!notify_ready())
-		clock_sleep_ms(BOOT_WAIT_POLL_MS);
-}
-
-static void boot_wait_wait(struct boot_wait *w)
-{
-	char *recorded = node_load(BOOT_WAIT_PRIMARY);
-	enum awaited awaited;
-
-	w->primary_id = (uint32_t)strtoul(recorded != nullptr ? recorded : "0", nullptr, 10);
-	free(recorded);
-	while ((awaited = boot_wait_look(w)) != AWAITS_NOTHING) {
-		/* Somebody has called boot_wait_end(). */
-		if (w->held_for != AWAITS_NOTHING && !boot_wait_holds())
-			return;
-		if (awaited != w->held_for && !boot_wait_hold(w, awaited))
-			return;
-		if (awaited != w->announced && clock_now_ms() >= w->begin_ms + BOOT_WAIT_BLOCK_MS) {
-			boot_wait_announce(w, awaited);
-			release_job();
-		}
-		clock_sleep_ms(BOOT_WAIT_POLL_MS);
-	}
+	(void)mkdir(BOOT_WAIT_DIR, 0755);
+	return local_write(BOOT_WAIT_REASON, text_make("%s\n", boot_wait_sentences[reason]), 0644);
 }
 
 bool boot_wait_run(void)
 {
-	struct boot_wait w = { .begin_ms = clock_now_ms(), .answered_ms = clock_now_ms() };
-	bool good = true;
+	struct hold hold = hold_begin(clock_now_ms());
+	enum hold_reason reason, announced = HOLD_NONE;
+	cpg_handle_t groups = 0;
 
-	if (boot_wait_holds() || boot_wait_applies()) {
-		boot_wait_wait(&w);
-		/* That mode lets a stop win which has just been ordered. */
-		good = boot_wait_end() && LOCAL_RUN("systemctl", "--no-block", "--job-mode=fail",
-						    "start", "pacemaker");
+	if (!boot_wait_applies())
+		return boot_wait_end();
+	(void)signal(SIGTERM, end_at_stop);
+	while ((reason = boot_wait_look(&hold, &groups)) != HOLD_NONE) {
+		/* If the file goes, an administrator has ended the hold. */
+		if (announced != HOLD_NONE && !boot_wait_holds())
+			break;
+		if (reason != announced && !announce(reason))
+			break;
+		announced = reason;
+		clock_sleep_ms(BOOT_WAIT_POLL_MS);
 	}
-	/* The power can fail again before the promotion. In a pair the record stays true until this
-	 * node is the primary, and then qarbd removes it. */
-	if (!w.is_pair)
-		(void)node_mark(BOOT_WAIT_PRIMARY, false);
-	release_job();
-	return good;
+	return boot_wait_end();
+}
+
+/* A restart reruns the job for which the command waits. With the file, that job is skipped, which
+ * counts as a success. */
+static bool skip_start(void)
+{
+	return node_mark(BOOT_WAIT_SKIP, true) &&
+	       LOCAL_RUN("systemctl", "--job-mode=ignore-dependencies", "restart", "pacemaker");
+}
+
+static bool requeue_start(void)
+{
+	/* The next command of a script must not join the new job while this unit still runs. */
+	clock_sleep_ms(BOOT_WAIT_GAP_MS);
+	/* These starts must not count for the start limit. */
+	(void)LOCAL_ASK("systemctl", "reset-failed", "pacemaker");
+	/* That mode lets a stop win which has just been ordered. */
+	return node_mark(BOOT_WAIT_SKIP, false) &&
+	       LOCAL_RUN("systemctl", "--no-block", "--job-mode=fail", "start", "pacemaker");
+}
+
+bool boot_wait_free_command(bool booting)
+{
+	uint64_t held_ms = clock_now_ms();
+
+	/* This unit was restarted between the two jobs. */
+	if (access(BOOT_WAIT_SKIP, F_OK) == 0)
+		return requeue_start();
+	if (access(BOOT_WAIT_ASKED, F_OK) != 0) {
+		(void)node_mark(BOOT_WAIT_ASKED, true);
+		if (booting && unit_has("pacemaker", "UnitFileState", "enabled"))
+			return true;
+	}
+	while (unit_property("pacemaker", "Job")[0] >= '1') {
+		if (!boot_wait_holds())
+			held_ms = clock_now_ms();
+		else if (clock_now_ms() >= held_ms + BOOT_WAIT_BLOCK_MS)
+			return skip_start() && requeue_start();
+		clock_sleep_ms(BOOT_WAIT_POLL_MS);
+	}
+	return true;
 }
 
 /* in: event, "Start" or "Exit" of the unit's main process. */
@@ -332,6 +218,9 @@ bool boot_wait_note_end(const char *exit_status)
 {
 	uint64_t start_us = unit_time_us("pacemaker", "Start");
 
+	/* The start has ended before Pacemaker ran. */
+	if (exit_status == nullptr)
+		return boot_wait_end();
 	/* A Pacemaker that has lost its corosync stops nothing, and still exits with 0. */
 	if (!cibvalue_is(exit_status, "0") || !unit_has("corosync", "ActiveState", "active") ||
 	    unit_time_us("corosync", "Start") > start_us)

@@ -87,6 +87,16 @@ static const char *conf_line_end(const struct conf *f)
 	return strstr(f->text, "\r\n") != nullptr ? "\r\n" : "\n";
 }
 
+/* returns: the lines of a new section. That of a link must have its number. */
+static const char *conf_section_body(const struct conf_place *p, const char *key,
+				     const char *indent, const char *eol)
+{
+	if (p->known != strlen("totem.") || strncmp(key, CONFIG_LINK, strlen(CONFIG_LINK)) != 0)
+		return "";
+	return text_make("%s%.*slinknumber: %lu%s", indent, (int)strspn(p->step, " \t"), p->step,
+			 strtoul(key + strlen(CONFIG_LINK), nullptr, 10), eol);
+}
+
 /* Add the outermost section that the key lacks, or else the key without a value. */
 static void conf_insert(struct conf *f, const struct conf_place *p, const char *key)
 {
@@ -94,7 +104,9 @@ static void conf_insert(struct conf *f, const struct conf_place *p, const char *
 	const char *lead = p->at != f->text && p->at[-1] != '\n' ? eol : "";
 	const char *indent = text_make("%.*s%.*s", (int)strspn(p->line, " \t"), p->line,
 				       p->deeper ? (int)strspn(p->step, " \t") : 0, p->step);
-	const char *rest = strchr(word, '.') == nullptr ? ": " : text_make(" {%s%s}", eol, indent);
+	const char *body = conf_section_body(p, key, indent, eol);
+	const char *rest = strchr(word, '.') == nullptr ? ": "
+							: text_make(" {%s%s%s}", eol, body, indent);
 	const char *lines = text_make("%s%s%.*s%s%s", lead, indent, (int)strcspn(word, "."), word,
 				      rest, eol);
 

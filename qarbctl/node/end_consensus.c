@@ -43,14 +43,14 @@ struct patient end_consensus_check_file(const struct config_items *items, const 
 		config_problem(problems,
 			       "fast-patient (end_consensus) is for two nodes: with %u, a cut of "
 			       "more than %" PRIu64 " ms can split the cluster",
-			       c->nodes.count, times_one_path_cut_ms(&c->policy));
+			       c->nodes.count, times_one_path_cut_ms(&c->policy, c->links));
 	if (paths.kind == PATHS_SHARED)
 		config_problem(problems,
 			       "fast-patient (end_consensus) needs a second path to the arbiter: "
 			       "%.150s and the cluster network both use %s, so a cut of more than "
 			       "%" PRIu64 " ms can split the cluster",
 			       c->arbiter[paths.arbiter].device, paths.interface,
-			       times_one_path_cut_ms(&c->policy));
+			       times_one_path_cut_ms(&c->policy, c->links));
 	if (paths.kind == PATHS_UNKNOWN)
 		config_problem(problems,
 			       "fast-patient (end_consensus) needs a second path to the arbiter: "

@@ -68,8 +68,8 @@ static void node_parse_votes(struct node_file *f, const struct conf *parsed)
 	else if (strcmp(node_value(parsed, "quorum.device.net.algorithm"), "ffsplit") == 0)
 		f->device_votes = 1;
 	else
-		f->device_votes = max_u32(count, 1) - 1;
-	f->quorum = (config_total_votes(&f->cluster) + f->device_votes) / 2 + 1;
+		f->device_votes = nodelist_device_votes(&f->cluster.nodes, 0);
+	f->quorum = quorum_of_votes(config_total_votes(&f->cluster), f->device_votes);
 	if (count == 2 && strcmp(node_value(parsed, "quorum.two_node"), "1") == 0)
 		f->quorum = 1;
 }

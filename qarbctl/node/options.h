@@ -19,6 +19,8 @@ struct change_options {
 	bool of_arbiters;     /* only the arbiters change, which also works while nodes are off */
 	bool others_are_off;  /* leave out the nodes that are no members */
 	bool lacks_history;   /* the new file has no device only because the old one is not known */
+	/* Pacemaker's transition-delay is set or removed together with the new file. */
+	bool adds_delay, drops_delay;
 	/* The new file of an unfinished change, with what was edited since; or nullptr. */
 	const char *edited_goal;
 	/* The plan shows the errors and warnings that `qarb-crm check` finds. */

@@ -3,7 +3,8 @@
  * `qarbctl unit-hook` is not for administrators. qarb's units and its generator run it:
  *
  *   started       after the start of qarbd, while Pacemaker still waits for that unit
- *   wait          is the process of qarb-wait.service
+ *   wait          is the last step before Pacemaker starts
+ *   asked         is the process of qarb-wait.service
  *   ended         after each end of Pacemaker, to note whether the next one may wait
  *   stopping      before qarbd gets SIGTERM, to show it the reason
  *   has-no-disk   succeeds only if corosync.conf is valid, and all its arbiters are remote
@@ -24,6 +25,11 @@ static bool system_is(const char *state)
 	/* This command fails in every state but "running". */
 	(void)LOCAL_ASK("systemctl", "is-system-running");
 	return strcmp(local_output, state) == 0;
+}
+
+static bool system_boots(void)
+{
+	return system_is("initializing") || system_is("starting");
 }
 
 /* Each line has the number of a job, its unit, its type and its state. */
@@ -67,9 +73,7 @@ static bool has_no_disk(void)
  * Otherwise Pacemaker learns of its own fencing, and stops. */
 static void await_fencer(void)
 {
-	if (!unit_hook_has_watchdog())
-		return;
-	if (system_is("initializing") || system_is("starting"))
+	if (unit_hook_has_watchdog() && system_boots())
 		clock_sleep_ms(UNIT_HOOK_FENCED_MS);
 }
 
@@ -92,6 +96,8 @@ int unit_hook_main(int argc, char **argv)
 	}
 	if (argc == 2 && strcmp(argv[1], "wait") == 0)
 		return boot_wait_run() ? COMMAND_DONE : COMMAND_FAILED;
+	if (argc == 2 && strcmp(argv[1], "asked") == 0)
+		return boot_wait_free_command(system_boots()) ? COMMAND_DONE : COMMAND_FAILED;
 	if (argc == 2 && strcmp(argv[1], "ended") == 0)
 		return boot_wait_note_end(getenv("EXIT_STATUS")) ? COMMAND_DONE : COMMAND_FAILED;
 	if (argc == 2 && strcmp(argv[1], "stopping") == 0)

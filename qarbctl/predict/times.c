@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbctl/predict/times.h"
 
+#include "config/knet.h"
+
 /* The lease lasts dead_ms / 2 from the start of a heartbeat. The next heartbeat begins after
  * dead_ms / 8 and must finish within that lease. So a heartbeat may take 3/8 of dead_ms. */
 uint64_t times_least_dead_ms(uint64_t beat_us)
@@ -198,33 +200,67 @@ struct times_advance times_advance(const struct policy *p, uint64_t takeover_ms,
 	return a;
 }
 
-/* The fractions lie below all measurements (tests/unit/test_profile.c). They leave time for knet to
- * take a link up again, and for the connection to an arbiter to recover. */
-struct times_tolerance times_tolerance(const struct policy *p, bool self_fences)
+/* The ring stays whole if the nodes exchange their joins before the consensus expires. If a link
+ * has gone down, knet must first take it up again. A frozen machine may lose the packets that it is
+ * sent, so a pause counts like a cut. */
+static uint64_t times_silence_ms(const struct policy *p, struct link_times links)
 {
-	uint64_t ring_ms = timing_ring_ms(p), two_beats_ms = 2 * (uint64_t)p->interval_ms;
-	/* This is the consensus, unless totem's heartbeat shortens the token. */
-	uint64_t wait_ms = ring_ms - min_u64(ring_ms, p->token_ms - p->token_ms / 5);
+	uint64_t most_ms = timing_ring_ms(p) - min_u64(timing_ring_ms(p), TIMES_JOIN_MS);
+
+	if (links.kept_ms == 0 && links.return_ms == 0)
+		links = knet_link_times(knet_default_timers(p->token_ms));
+	return max_u64(min_u64(links.kept_ms, most_ms),
+		       most_ms - min_u64(most_ms, links.return_ms));
+}
+
+/* With the default consensus, the next ring forms after two tokens. */
+uint32_t times_token_for(uint32_t silence_ms, bool within_dead_ms)
+{
+	uint32_t return_ms = knet_link_times(knet_quick_timers(silence_ms)).return_ms;
+	uint32_t token_ms = (silence_ms + return_ms + TIMES_JOIN_MS + 1) / 2;
+
+	while (within_dead_ms && timing_dead_ms(token_ms) < min_u32(silence_ms, DEAD_MS_MAX))
+		token_ms = token_ms / 10 * 10 + 10;
+	return token_ms;
+}
+
+/* The results lie below all measurements (tests/unit/test_profile.c). The fractions leave time for
+ * the connection to an arbiter to recover. */
+struct times_tolerance times_tolerance(const struct policy *p, struct link_times links,
+				       bool self_fences)
+{
+	uint64_t silence_ms = times_silence_ms(p, links),
+		 two_beats_ms = 2 * (uint64_t)p->interval_ms;
 	uint64_t lease_ms = max_u32(p->outage_ms, p->hold_ms);
 	/* A watchdog and on_loss each wait for longer than dead_ms. */
 	uint64_t most_ms = self_fences ? p->dead_ms : UINT64_MAX;
-	struct times_tolerance t = { .link_cut_ms = wait_ms * 4 / 5 };
+	struct times_tolerance t = { .link_cut_ms = silence_ms };
 
 	t.arbiter_pause_ms = min_u64(lease_ms - max_u64(lease_ms / 6, two_beats_ms), most_ms);
-	if (p->end_consensus)
+	if (p->end_consensus) {
+		t.link_cut_ms = min_u64(silence_ms, (uint64_t)p->consensus_ms * 4 / 5);
 		most_ms = min_u64(most_ms, timing_own_takeover_ms(p) - two_beats_ms);
+	}
 	/* The takeover time of a node that rests has usually passed when the others wake. */
 	if (p->end_consensus && p->rest_ms != 0)
 		most_ms = min_u64(most_ms, p->dead_ms + p->dead_ms / 4);
-	t.node_pause_ms = min_u64(max_u64(ring_ms * 3 / 5, t.link_cut_ms), most_ms);
+	t.node_pause_ms = min_u64(silence_ms, most_ms);
 	return t;
 }
 
+struct times_tolerance times_running_tolerance(const struct ipc_status *s)
+{
+	const struct policy *p = &s->arb.policy;
+
+	return times_tolerance(p, (struct link_times){ s->link_kept_ms, s->link_return_ms },
+			       s->arb.evict.watchdog_ms != 0 || p->on_loss != SELF_NOTHING);
+}
+
 /* qarbd then waits as long as the default times of a pair do. The part of that wait which is
- * totem's consensus gives the tolerance, as above. */
-uint64_t times_one_path_cut_ms(const struct policy *p)
+ * totem's consensus gives the tolerance. */
+uint64_t times_one_path_cut_ms(const struct policy *p, struct link_times links)
 {
 	uint64_t consensus_ms = timing_default_detection_ms(p, 2) * 6 / 11;
 
-	return min_u64(consensus_ms * 4 / 5, times_tolerance(p, false).link_cut_ms);
+	return min_u64(consensus_ms * 4 / 5, times_tolerance(p, links, false).link_cut_ms);
 }

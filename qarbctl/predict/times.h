@@ -4,6 +4,7 @@
 #define QARBCTL_PREDICT_TIMES_H
 
 #include "rules/timing.h"
+#include "wire/ipcwire.h"
 
 enum {
 	/* If corosync waits for the vote, Pacemaker may sleep for a second or two. On average a
@@ -12,6 +13,7 @@ enum {
 	TIMES_RETRANSMIT_MS = 200, /* Linux sends a packet again this long after its round trip */
 	TIMES_LOSSES = 3,	   /* packets that one heartbeat may lose in a row */
 	TIMES_SPLIT_ROUNDS = 12,   /* the decision of a split takes about nine */
+	TIMES_JOIN_MS = 100,	   /* totem repeats its join each 50 ms, and that has to travel */
 	TIMES_ROUND_TRIP_MS_MAX = 10000,
 	TIMES_GATHER_MS =
 		250, /* how long survivors take to end totem's wait after their decision */
@@ -93,9 +95,16 @@ struct times_tolerance {
 	uint64_t link_cut_ms, node_pause_ms, arbiter_pause_ms;
 };
 
-struct times_tolerance times_tolerance(const struct policy *p, bool self_fences);
+/* in: links; if they are not known, corosync's defaults are assumed. */
+struct times_tolerance times_tolerance(const struct policy *p, struct link_times links,
+				       bool self_fences);
+/* The same for a running qarbd, as far as its own node shows. */
+struct times_tolerance times_running_tolerance(const struct ipc_status *s);
+/* returns: the shortest token that tolerates this silence, with knet_quick_timers() and the default
+ * consensus.  in: within_dead_ms, whether a node is also removed after dead_ms. */
+uint32_t times_token_for(uint32_t silence_ms, bool within_dead_ms);
 /* link_cut_ms with end_consensus, if the arbiters fail together with the cluster network. */
-uint64_t times_one_path_cut_ms(const struct policy *p);
+uint64_t times_one_path_cut_ms(const struct policy *p, struct link_times links);
 
 /* in: beat_us, the duration of the slowest heartbeat.
  * returns: the smallest dead_ms that tolerates such a heartbeat, and the recommended dead_ms. Both

@@ -69,6 +69,7 @@ static void wake(void)
 	if (pid > 0) {
 		(void)look_once(&reply);
 		(void)waitpid(pid, nullptr, 0);
+		health_keep_answers();
 		return;
 	}
 	ctl_wake();

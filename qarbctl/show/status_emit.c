@@ -281,6 +281,24 @@ static void emit_running(struct emit *e, const struct health *h)
 	field_close(e);
 }
 
+static void emit_copies(struct emit *e, const struct health *h)
+{
+	field_open(e, FIELD_LIST, "copies",
+		   "The copies of promoted resources on the members. Empty like running.");
+	for (uint32_t i = 0; i < h->copy_count; i++) {
+		const struct health_copy *c = &h->copies[i];
+
+		field_open(e, FIELD_OBJECT, "copy", "One unpromoted instance.");
+		FIELD(e, "name", c->name, "ID of the resource.");
+		FIELD(e, "node", c->node->name, "Name of the node.");
+		FIELD(e, "can_take_over", (bool)(c->can_take_over == ANSWER_YES),
+		      "Whether it is ready, and would be promoted without the primary's node.");
+		FIELD(e, "reason", c->reason, "Why not, as free text; or empty.");
+		field_close(e);
+	}
+	field_close(e);
+}
+
 static void emit_verdict(struct emit *e, const struct health *h)
 {
 	FIELD(e, "health", FIELD_WORD(health_words, h->verdict), "Verdict for the whole cluster.");
@@ -296,6 +314,7 @@ static void emit_verdict(struct emit *e, const struct health *h)
 		emit_name(e, "service", h->down[i]);
 	field_close(e);
 	emit_running(e, h);
+	emit_copies(e, h);
 	field_close(e);
 }
 

@@ -34,7 +34,7 @@ static const char *summary_obstacle(const struct ipc_status *s)
 {
 	const struct arb_status *a = &s->arb;
 
-	if (!status_current(s))
+	if (!status_current(s) && !status_is_unasked(s))
 		return a->arbiter_count > 1
 			       ? "too few arbiters are available"
 			       : "the arbiter is unavailable, and cannot give its vote";
@@ -80,6 +80,8 @@ static const char *summary_arbiter(const struct health *h, uint32_t k)
 		return text_make("the %s answers in %.1f ms", name, (double)d->read.p50_us / 1000);
 	if (status_usable(h->s, k) || h->s->arb.disk[k].idle)
 		return text_make("the %s answers", name);
+	if (status_is_unasked(h->s))
+		return text_make("the %s is not asked", name);
 	if (!status_has_corosync(h->s))
 		return text_make("the %s is not in use while corosync is down", name);
 	if (status_failure(h->s, k) == FAILURE_NONE)

@@ -255,7 +255,8 @@ static void check_arbiter(const struct scope *w)
 	check_next_start(w);
 	if (w->device->history[0] != 0)
 		ADD(w, BUCKET_HISTORY, 0, w->device->history);
-	if (d->idle || (!status_has_corosync(w->s) && !policy_has_slots(&w->s->arb.policy)))
+	if (d->idle || status_is_unasked(w->s) ||
+	    (!status_has_corosync(w->s) && !policy_has_slots(&w->s->arb.policy)))
 		return;
 	if (w->device->storage != STORAGE_WORKS)
 		ADD(w, WITNESS_STORAGE, 0, storage_state_text(w->device->storage),

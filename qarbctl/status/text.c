@@ -33,13 +33,15 @@ static bool ring_is_too_small(const struct ipc_status *s)
 
 const char *status_vote_reason(const struct ipc_status *s)
 {
+	if (s->withholds_vote)
+		return "another node uses another arbiter";
 	if (s->arb.reason == REASON_SYNC_TIMEOUT && ring_is_too_small(s))
 		return "with ffsplit, the members need half of all votes";
 	if (s->arb.alone && status_has_vote(s))
 		return "'qarbctl alone' is in force";
 	if (s->arb.reason != REASON_COLD_START)
 		return status_reason(s->arb.reason);
-	return "the cluster was down, and cold_start waits for other nodes";
+	return "cold_start waits for other nodes, which may have newer data";
 }
 
 bool status_usable(const struct ipc_status *s, uint32_t index)
@@ -127,6 +129,8 @@ const char *status_phase(const struct ipc_status *s, uint32_t index)
 	const struct disk_status *d = &s->arb.disk[index];
 	enum rc rc = s->disk[index].rc;
 
+	if (status_is_unasked(s))
+		return "not asked";
 	if (d->phase != DISK_CLOSED && !d->shared)
 		return "NOT SHARED with the other nodes";
 	if (d->phase == DISK_CLOSED && rc == RC_OK && !policy_has_slots(&s->arb.policy))

@@ -37,6 +37,11 @@ bool status_has_corosync(const struct ipc_status *s);
 bool status_has_vote(const struct ipc_status *s);
 /* Whether arbiters that answer give that vote, and not only a lease or `qarbctl alone`. */
 bool status_is_granted(const struct ipc_status *s);
+/* A lone node that may have older data does not log in to a qnetd, so it knows nothing of it. */
+static inline bool status_is_unasked(const struct ipc_status *s)
+{
+	return !policy_has_slots(&s->arb.policy) && s->arb.reason == REASON_COLD_START;
+}
 /* For a text that also has the ID. returns: "-" for a node without a name. */
 const char *status_node_name(const struct ipc_status *s, uint32_t node_id);
 /* For a sentence. returns: "node ID" for a node without a name. */

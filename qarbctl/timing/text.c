@@ -489,7 +489,8 @@ void timing_emit(const struct timing_view *v, enum command_form form)
 		FIELD(&e, "because", timing_bounds[v->suggestion.bound],
 		      "What determines this dead_ms, as free text.");
 		FIELD(&e, "token_ms", s->token_ms,
-		      "totem.token; only --token, --profile and --round-trip change it.");
+		      "totem.token; only --tolerate, --token, --profile and --round-trip change "
+		      "it.");
 		FIELD(&e, "consensus_ms", s->consensus_ms, "totem.consensus with that token.");
 		emit_outlook(&e, v, s, &v->suggested);
 		field_close(&e);

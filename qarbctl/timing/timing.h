@@ -4,6 +4,7 @@
 #define QARBCTL_TIMING_TIMING_H
 
 #include "qarbctl/change/plan/expected_times.h"
+#include "qarbctl/change/tasks/transition_delay.h"
 #include "qarbctl/node/conf.h"
 #include "qarbctl/status/text.h"
 
@@ -18,7 +19,7 @@ struct profile {
 
 #define TIMING_DELAY_ADVICE                                                                        \
 	"Pacemaker often sleeps for a second in a failover. To avoid that, run:\n"                 \
-	"  crm_attribute --name transition-delay --update 100ms"
+	"  " TRANSITION_DELAY_SET
 
 #define TIMING_RESULTS "results; fencing and the start of the services come on top of a failover"
 
@@ -36,6 +37,7 @@ struct timing_view {
 	const struct profile *profile; /* of --profile, or nullptr */
 	bool suggest;		       /* --suggest was given */
 	uint64_t token_ms;	       /* of --token, or 0 */
+	uint32_t tolerate_ms;	       /* of --tolerate, or 0 */
 	uint64_t round_trip_ms;	       /* of --round-trip, or 0 */
 	struct times_suggestion suggestion;
 	struct times_advance suggested; /* with the times of the suggestion */
@@ -46,7 +48,7 @@ void timing_qnetd_complete(struct timing_view *v);
 void timing_print(const struct timing_view *v);
 void timing_emit(const struct timing_view *v, enum command_form form);
 
-/* Write the token, the profile and the times that suit them into f. */
+/* Write the token, the profile, knet's timers and the times that suit them into f. */
 void timing_write(struct conf *f, struct timing_view *v);
 
 #endif

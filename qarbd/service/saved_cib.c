@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Publishes whether Pacemaker fences first, and how long it waits for sbd. Pacemaker replaces its
- * saved CIB atomically after each change of the configuration, until a write fails. This one source
- * serves at boot, and without a fence bridge.
+ * Publishes whether Pacemaker fences first, has promoted roles, and how long it waits for sbd.
+ * It also publishes the service addresses.
+ * Pacemaker replaces its saved CIB atomically after each change of the configuration, until a write
+ * fails. This one source serves at boot, and without a fence bridge.
  */
 #include "qarbd/service/service.h"
 
@@ -11,8 +12,10 @@
 #include <unistd.h>
 
 #include "config/sbd_cover.h"
+#include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
 #include "sys/clock.h"
+#include "sys/smallfile.h"
 
 enum {
 	SAVED_CIB_INTERVAL_MS = 1000,
@@ -33,7 +36,19 @@ static bool is_same_file(const struct stat *a, const struct stat *b)
 	       a->st_ctim.tv_sec == b->st_ctim.tv_sec && a->st_ctim.tv_nsec == b->st_ctim.tv_nsec;
 }
 
-static void saved_cib_update(struct saved_cib *w)
+static void publish_addresses(struct shm *m)
+{
+	struct service_addresses now, before = {};
+
+	service_addresses_read(FENCES_FIRST_SAVED, &now);
+	(void)LATEST_GET(&m->addresses, &before);
+	if (memcmp(&now, &before, sizeof(now)) == 0)
+		return;
+	LATEST_PUT(&m->addresses, &now);
+	shm_wake(m, PROC_CHECKS);
+}
+
+static void saved_cib_update(struct saved_cib *w, struct shm *m)
 {
 	struct stat file = {};
 
@@ -48,6 +63,7 @@ static void saved_cib_update(struct saved_cib *w)
 		return;
 	w->file = file;
 	w->result = fences_first_decide(FENCES_FIRST_SAVED);
+	publish_addresses(m);
 	/* A disk of sbd may hang, so it is tried again only at such rare moments. */
 	if (w->sbd.watchdog_s == 0)
 		w->sbd_pid = (struct stat){};
@@ -77,24 +93,30 @@ static void publish_sbd(const struct saved_cib *w, struct shm *m)
 	LATEST_PUT(&m->sbd_times, &w->sbd);
 }
 
+static void publish_fact(struct shm *m, _Atomic bool *fact, bool value)
+{
+	if (atomic_exchange(fact, value) != value)
+		shm_wake(m, PROC_DECIDER);
+}
+
 static void *saved_cib_run(void *user)
 {
 	struct shm *m = user;
+	struct pollfd wake = { .fd = m->wake_fd[PROC_FILES], .events = POLLIN };
 	struct saved_cib w = {};
 
+	log_init_thread(PROC_FILES);
 	for (;;) {
-		saved_cib_update(&w);
-		if (atomic_exchange(&m->fences_first, w.result.fences_first) !=
-		    w.result.fences_first)
-			shm_wake(m, PROC_DECIDER);
-		if (atomic_exchange(&m->leaves_running, w.result.leaves_running) !=
-		    w.result.leaves_running)
-			shm_wake(m, PROC_DECIDER);
+		shm_drain(wake.fd);
+		last_record_follow(m, STATE_DIR);
+		saved_cib_update(&w, m);
+		publish_fact(m, &m->fences_first, w.result.fences_first);
+		publish_fact(m, &m->leaves_running, w.result.leaves_running);
+		publish_fact(m, &m->lacks_roles, !w.result.has_roles);
 		update_sbd(&w);
 		publish_sbd(&w, m);
 		LATEST_PUT(&m->fences_first_reason, &w.result);
-		awaited_primary_follow(m);
-		(void)poll(nullptr, 0, SAVED_CIB_INTERVAL_MS);
+		(void)poll(&wake, 1, SAVED_CIB_INTERVAL_MS);
 	}
 	return nullptr;
 }

@@ -3,6 +3,7 @@
 #ifndef QARB_TESTS_FIXTURE_CHANGE_PROGRAMS_H
 #define QARB_TESTS_FIXTURE_CHANGE_PROGRAMS_H
 
+#include "cib/addresses.h"
 #include "sys/parkmark.h"
 #include "config/corosync_conf.h"
 #include "fixture_change_ssh.h"
@@ -53,7 +54,9 @@ static inline void mock_program(const char *const argv[])
 
 	if (strcmp(argv[0], "systemctl") == 0 && argv[2] != nullptr)
 		mock_systemctl(n, argv[1], argv[2]);
-	if (strcmp(argv[0], "crm_attribute") == 0)
+	if (strcmp(argv[0], "crm_attribute") == 0 && strcmp(argv[2], "transition-delay") == 0)
+		(void)strcpy(mock->delay, argv[4] != nullptr ? argv[4] : "");
+	else if (strcmp(argv[0], "crm_attribute") == 0)
 		*(strcmp(argv[2], "maintenance-mode") == 0
 			  ? &mock->maintenance
 			  : &mock->mark) = strcmp(argv[3], "--update") == 0;
@@ -71,6 +74,13 @@ static inline void mock_program(const char *const argv[])
 		memcpy(mock->node[i].loaded, mock_text(i, CTL_CONFIG), MOCK_TEXT_SIZE);
 	}
 	mock_audit();
+}
+
+void __wrap_service_addresses_read(const char *path, struct service_addresses *all);
+
+void __wrap_service_addresses_read(const char *, struct service_addresses *all)
+{
+	all->count = mock->no_address ? 0 : 1;
 }
 
 static inline int mock_list(const char *directory, char **output)
@@ -94,7 +104,7 @@ static inline int mock_cmap(char **output)
 	struct corosync_conf_reader in = corosync_conf_begin(text, strlen(text), &items);
 
 	while (corosync_conf_next(&in))
-		if (in.mark == ':')
+		if (in.mark == ':' && config_find(&items, in.path) != nullptr)
 			lines = text_make("%s%s (str) = %s\n", lines, in.path,
 					  config_find(&items, in.path));
 	return mock_answer(output,
@@ -129,6 +139,9 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		const char *answer;
 	} queries[] = {
 		{ "crm_node", true, "1 node1 member\n2 node2 member\n" },
+		{ "crm_attribute --query --quiet --default=unset --name transition-delay",
+		  !mock->pacemaker_stopped,
+		  mock->delay[0] != 0 ? text_make("%s\n", mock->delay) : "unset\n" },
 		{ "crm_attribute --query --quiet --default=unset", true, "unset\n" },
 		{ "crm_attribute --query --name", mock->mark, "" },
 		{ "crm_attribute --query --quiet --default=0 --name stonith-watchdog-timeout",
@@ -139,6 +152,7 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		{ "cibadmin --query --scope", mock->cib != nullptr,
 		  mock->cib != nullptr ? mock->cib : "" },
 		{ "corosync -t", true, "" },
+		{ "systemd-detect-virt", mock->is_guest, "" },
 		{ "cibadmin", mock->agents, "" },
 		{ "corosync-quorumtool -l", true,
 		  mock->vote_list != nullptr ? mock->vote_list : "" },

@@ -83,6 +83,8 @@ static struct mock {
 	bool corosync_hangs;		/* from the change with the number fault_at on */
 	bool vote_not_cast;		/* votequorum does not yet count the vote that qarbd has */
 	bool no_quorum;
+	char delay[16]; /* transition-delay in the CIB, or empty */
+	bool no_address, is_guest;
 	const char *cmap;	 /* more lines of corosync-cmapctl, or nullptr */
 	uint64_t slept_ms;	 /* by all processes together */
 	uint64_t reloaded_ms[2]; /* slept_ms at the first two reloads */

@@ -232,6 +232,7 @@ static inline void cluster_ask(struct lab *l, uint32_t i, uint32_t version)
 
 	ask(l, i, IPC_STATUS);
 	(void)snprintf(s->cluster_name, NAME_SIZE, "web");
+	s->device_votes = shape.algorithm == ALGORITHM_FFSPLIT ? 1 : 0;
 	for (uint32_t k = 0; k < shape.nodes; k++)
 		(void)snprintf(s->node[k].name, NAME_SIZE, "node%u", k + 1);
 	for (uint32_t k = 0; k < shape.arbiters; k++) {
@@ -261,11 +262,14 @@ void __wrap_inquiry_ask(struct health *)
 /* What cibadmin answers. */
 static const char *cluster_cib = "<cib><configuration/><status/></cib>";
 
+static unsigned int cluster_cib_fetches;
+
 char *__wrap_crmcheck_cib(uint32_t timeout_ms);
 
 char *__wrap_crmcheck_cib(uint32_t timeout_ms)
 {
 	assert_in_range(timeout_ms, 1, 5000);
+	cluster_cib_fetches++;
 	return strdup(cluster_cib);
 }
 

@@ -31,6 +31,7 @@
 #define ACCEPTING(codes) "quorum {\ndevice {\nqarb {\naccept: " codes "\n}\n}\n}\n"
 
 static uint64_t skipped_ms;
+static uint64_t detector_ms; /* what each of the detectors takes that are left out here */
 static bool fencer_runs;
 static const char *fence_events; /* for the output of crm_mon, which has no fencer to ask */
 
@@ -55,6 +56,7 @@ uint64_t __wrap_clock_now_ms(void)
 
 void __wrap_detect_links(struct health *)
 {
+	skipped_ms += detector_ms;
 }
 
 bool __wrap_health_fencer_runs(void)

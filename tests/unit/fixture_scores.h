@@ -3,16 +3,18 @@
 #ifndef QARB_TESTS_FIXTURE_SCORES_H
 #define QARB_TESTS_FIXTURE_SCORES_H
 
-/* Whether the saved CIB has promotion scores, as with PAF. */
-static bool cib_keeps_scores;
+#include "cib/scheduler/score.h"
+
+/* The promotion scores of the saved CIB, as with PAF. */
+static struct cibscore_kept cib_scores;
 static unsigned int cib_reads;
 
-bool __wrap_cibscore_any_is_permanent(const char *path);
+struct cibscore_kept __wrap_cibscore_read_kept(const char *path);
 
-bool __wrap_cibscore_any_is_permanent(const char *)
+struct cibscore_kept __wrap_cibscore_read_kept(const char *)
 {
 	cib_reads++;
-	return cib_keeps_scores;
+	return cib_scores;
 }
 
 static bool cib_is_saved;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* When qarb-wait.service starts Pacemaker, with a mock qarbd, systemd, corosync and clock. */
+/* The facts and the files of the hold, with a mock qarbd, systemd, corosync and clock. */
 #include <corosync/cpg.h>
 #include <setjmp.h>
 #include <stdarg.h>
@@ -20,40 +20,43 @@
 #define CLONE(promotable)                                                                          \
 	"<clone id='c'><meta_attributes id='m'><nvpair id='n' name='promotable' "                  \
 	"value='" promotable "'/></meta_attributes></clone>"
-#define WAITS_FOR(id) "Group Name\nqarb-wait-" id "\n\t\t103\t3 (192.0.2.3)\nqarb"
+#define GROUP(name) { sizeof(name) - 1, name }
 
-enum { NEVER = 100000, UNTOUCHED = -1 };
+enum { NEVER = 100000 };
 
-/* This is node 2 of three, or of a pair. Times are in seconds since the start of the wait. */
+/* This is node 2 of a pair. Times are in seconds since the start of the hold. */
 static const struct boot {
 	const char *cib; /* nullptr: it has a promotable clone */
-	bool pacemaker_runs, no_qarbd, any, qnetd, pair;
-	bool crashed; /* an earlier process has left its reason */
-	uint32_t quorum_s, primary, primary_back_s, ended_s, silent_s, group_ends_s;
-	uint32_t ready_s; /* node 1 could start Pacemaker. 0: as soon as it is a member */
-	const char *recorded, *group;
-	int start_s; /* the expected start of Pacemaker */
+	bool no_qarbd, masked;
+	uint32_t quorum_s, ended_s, silent_s, corosync_restarts_s;
+	struct cpg_name group; /* node 1 is in it. Empty: that of the held nodes */
+	uint32_t group_s;
+	uint32_t start_s; /* the expected start of Pacemaker */
 } *boot;
-static uint64_t now_ms, ready_ms;
-static int started_s;
-static bool has_reason, has_record, has_left_services;
+static uint64_t now_ms, joined_ms;
 static const char *corosync_state, *corosync_start_us, *pacemaker_end_us = "9000";
-static char record[16], joined[CPG_MAX_NAME_LENGTH];
+static char commands[256];
+static bool is_listed;
+
+enum { REASON, SERVICES_LEFT, ASKED, SKIP, FILES };
+static bool exists[FILES];
 
 uint64_t __wrap_clock_now_ms(void);
 void __wrap_clock_sleep_ms(uint64_t ms);
-bool __wrap_notify_ready(void);
 xmlNode *__wrap_cibxml_read(const char *path);
 const struct ipc_status *__wrap_local_ask_qarbd(void);
 bool __wrap_local_run(const char *const argv[], bool report);
 bool __wrap_local_write(const char *path, const char *text, unsigned int mode);
 bool __wrap_node_mark(const char *path, bool present);
-char *__wrap_node_load(const char *path);
 int __wrap_access(const char *path, int mode);
+int __wrap_mkdir(const char *path, mode_t mode);
 cs_error_t __wrap_cpg_initialize(cpg_handle_t *handle, cpg_callbacks_t *callbacks);
 cs_error_t __wrap_cpg_join(cpg_handle_t handle, const struct cpg_name *group);
-cs_error_t __wrap_cpg_membership_get(cpg_handle_t handle, struct cpg_name *group,
-				     struct cpg_address *list, int *count);
+cs_error_t __wrap_cpg_iteration_initialize(cpg_handle_t handle, cpg_iteration_type_t type,
+					   const struct cpg_name *group,
+					   cpg_iteration_handle_t *all);
+cs_error_t __wrap_cpg_iteration_next(cpg_iteration_handle_t all,
+				     struct cpg_iteration_description_t *member);
 
 static bool has_passed(uint32_t s)
 {
@@ -67,16 +70,10 @@ uint64_t __wrap_clock_now_ms(void)
 
 void __wrap_clock_sleep_ms(uint64_t ms)
 {
-	/* A crash at any time must not let Pacemaker start. */
-	assert_true(has_reason);
+	/* Whoever asks during the hold gets its reason. */
+	assert_true(exists[REASON]);
 	now_ms += ms;
 	assert_false(has_passed(NEVER));
-}
-
-bool __wrap_notify_ready(void)
-{
-	ready_ms = min_u64(ready_ms, now_ms);
-	return true;
 }
 
 xmlNode *__wrap_cibxml_read(const char *)
@@ -86,74 +83,72 @@ xmlNode *__wrap_cibxml_read(const char *)
 
 const struct ipc_status *__wrap_local_ask_qarbd(void)
 {
-	static struct ipc_status s = { .arb.node_id = 2 };
+	static struct ipc_status s = { .node_count = 2, .arb.node_id = 2 };
 
-	s.node_count = boot->pair ? 2 : 3;
-	s.arb.adopt_at_ms = boot->qnetd ? 0 : 1;
-	s.arb.policy.qnetd = boot->qnetd;
-	s.arb.policy.cold_start = boot->any || boot->qnetd ? COLD_START_ANY : COLD_START_LAST;
+	s.arb.policy.cold_start = COLD_START_LAST;
 	s.arb.quorate = boot->quorum_s == 0 || has_passed(boot->quorum_s);
-	s.arb.last_primary = boot->primary;
-	s.arb.view.members = (struct members){};
-	(void)members_add(&s.arb.view.members, 2);
-	if (has_passed(boot->primary_back_s))
-		(void)members_add(&s.arb.view.members, 1);
+	s.arb.view.members = (struct members){ 2, { 1, 2 } };
 	return has_passed(boot->silent_s) ? nullptr : &s;
+}
+
+static const char *property(const char *unit, const char *name)
+{
+	if (strcmp(unit, "qarbd") == 0)
+		return boot->no_qarbd ? "inactive" : "active";
+	if (strcmp(unit, "qarb-wait") == 0)
+		return boot->masked ? "masked" : "loaded";
+	if (strcmp(unit, "corosync") == 0)
+		return strcmp(name, "ActiveState") == 0 ? corosync_state : corosync_start_us;
+	if (strcmp(name, "Job") == 0)
+		return has_passed(boot->start_s) ? "" : "17";
+	if (strcmp(name, "UnitFileState") == 0)
+		return "enabled";
+	return strstr(name, "Exit") != nullptr ? pacemaker_end_us : "5000";
 }
 
 bool __wrap_local_run(const char *const argv[], bool)
 {
-	const char *answer = "";
+	size_t last = 0, used = strlen(commands);
 
-	if (strcmp(argv[0], "corosync-cpgtool") == 0) {
-		answer = "Group Name\nqarb";
-		if (boot->group != nullptr && !has_passed(boot->group_ends_s))
-			answer = boot->group;
-	} else if (strcmp(argv[1], "show") != 0) {
-		assert_string_equal(argv[4], "pacemaker");
-		assert_false(has_reason);
-		started_s = (int)(now_ms / 1000);
-	} else if (strcmp(argv[5], "qarbd") == 0) {
-		answer = boot->no_qarbd ? "inactive" : "active";
-	} else if (strcmp(argv[5], "corosync") == 0) {
-		answer = strcmp(argv[4], "ActiveState") == 0 ? corosync_state : corosync_start_us;
-	} else if (strcmp(argv[4], "ActiveState") == 0) {
-		answer = boot->pacemaker_runs ? "active" : "inactive";
-	} else if (strstr(argv[4], "Exit") != nullptr) {
-		answer = pacemaker_end_us;
-	} else {
-		answer = "5000"; /* the start of Pacemaker */
-	}
-	local_output = text_make("%s", answer);
+	while (argv[last + 1] != nullptr)
+		last++;
+	if (strcmp(argv[1], "show") == 0)
+		local_output = text_make("%s", property(argv[last], argv[last - 1]));
+	else
+		(void)snprintf(commands + used, sizeof(commands) - used, "%s%s ", argv[last - 1],
+			       exists[SKIP] ? "(skipped)" : "");
 	return true;
+}
+
+static bool *file(const char *path)
+{
+	static const char *const names[FILES] = { "reason", "services-left", "asked", "skip" };
+	size_t i = 0;
+
+	while (strstr(path, names[i]) == nullptr)
+		i++;
+	return &exists[i];
 }
 
 bool __wrap_node_mark(const char *path, bool present)
 {
-	if (strstr(path, "services-left") != nullptr)
-		has_left_services = present;
-	else
-		*(strstr(path, "reason") != nullptr ? &has_reason : &has_record) = present;
+	*file(path) = present;
 	return true;
 }
 
-bool __wrap_local_write(const char *path, const char *text, unsigned int)
+bool __wrap_local_write(const char *path, const char *, unsigned int)
 {
-	if (strstr(path, "reason") == nullptr)
-		(void)snprintf(record, sizeof(record), "%s", text);
 	return __wrap_node_mark(path, true);
-}
-
-char *__wrap_node_load(const char *)
-{
-	return boot->recorded != nullptr ? strdup(boot->recorded) : nullptr;
 }
 
 int __wrap_access(const char *path, int)
 {
-	if (strstr(path, "services-left") != nullptr)
-		return has_left_services ? 0 : -1;
-	return has_reason && !has_passed(boot->ended_s) ? 0 : -1;
+	return *file(path) && !has_passed(boot->ended_s) ? 0 : -1;
+}
+
+int __wrap_mkdir(const char *, mode_t)
+{
+	return 0;
 }
 
 cs_error_t __wrap_cpg_initialize(cpg_handle_t *handle, cpg_callbacks_t *)
@@ -164,16 +159,31 @@ cs_error_t __wrap_cpg_initialize(cpg_handle_t *handle, cpg_callbacks_t *)
 
 cs_error_t __wrap_cpg_join(cpg_handle_t, const struct cpg_name *group)
 {
-	(void)snprintf(joined, sizeof(joined), "%.*s", (int)group->length, group->value);
+	/* Release 1.1.0 waits in this group too. */
+	assert_string_equal(group->value, "qarb-ready");
+	joined_ms = now_ms;
 	return CS_OK;
 }
 
-cs_error_t __wrap_cpg_membership_get(cpg_handle_t, struct cpg_name *, struct cpg_address *list,
-				     int *count)
+cs_error_t __wrap_cpg_iteration_initialize(cpg_handle_t, cpg_iteration_type_t,
+					   const struct cpg_name *, cpg_iteration_handle_t *)
 {
-	list[0].nodeid = 2;
-	list[1].nodeid = 1;
-	*count = boot->ready_s == 0 || has_passed(boot->ready_s) ? 2 : 1;
+	is_listed = false;
+	if (has_passed(boot->corosync_restarts_s) && joined_ms == 0)
+		return CS_ERR_LIBRARY;
+	return CS_OK;
+}
+
+cs_error_t __wrap_cpg_iteration_next(cpg_iteration_handle_t,
+				     struct cpg_iteration_description_t *member)
+{
+	static const struct cpg_name held = GROUP("qarb-ready");
+
+	if (is_listed || (boot->group_s != 0 && !has_passed(boot->group_s)))
+		return CS_ERR_NO_SECTIONS;
+	is_listed = true;
+	member->group = boot->group.length != 0 ? boot->group : held;
+	member->nodeid = 1;
 	return CS_OK;
 }
 
@@ -181,29 +191,22 @@ static void play(const struct boot *cases, size_t count)
 {
 	for (boot = cases; boot < cases + count; boot++) {
 		now_ms = 0;
-		ready_ms = UINT64_MAX;
-		started_s = UNTOUCHED;
-		has_reason = boot->crashed;
-		has_record = boot->recorded != nullptr;
-		record[0] = joined[0] = '\0';
 		assert_true(boot_wait_run());
-		assert_int_equal(started_s, boot->start_s);
-		assert_true(ready_ms <= 10000);
-		assert_int_equal(has_record, boot->pair);
+		assert_int_equal(now_ms / 1000, boot->start_s);
+		assert_false(exists[REASON]);
 	}
 }
 
-static void other_clusters_and_nodes_that_may_serve_do_not_wait(void **)
+static void other_clusters_are_not_held(void **)
 {
 	static const struct boot cases[] = {
-		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .cib = "no XML" },
-		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .cib = CIB("", CLONE("false")) },
+		{ .quorum_s = NEVER, .cib = "no XML" },
+		{ .quorum_s = NEVER, .cib = CIB("", CLONE("false")) },
 		{ .quorum_s = NEVER,
-		  .start_s = UNTOUCHED,
 		  .cib = CIB("<nvpair id='q' name='no-quorum-policy' value='ignore'/>",
 			     CLONE("true")) },
-		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .no_qarbd = true },
-		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .pacemaker_runs = true },
+		{ .quorum_s = NEVER, .no_qarbd = true },
+		{ .quorum_s = NEVER, .masked = true },
 	};
 
 	play(cases, ARRAY_SIZE(cases));
@@ -213,11 +216,11 @@ static void there_is_no_wait_once_a_pacemaker_may_have_left_services(void **)
 {
 	static const struct {
 		const char *exit_status, *corosync_state, *corosync_start_us;
-		int start_s;
+		uint32_t start_s;
 	} ends[] = {
-		{ "KILL", "active", "900", UNTOUCHED }, { nullptr, "active", "900", UNTOUCHED },
-		{ "0", "failed", "900", UNTOUCHED },	{ "0", "inactive", "900", UNTOUCHED },
-		{ "0", "active", "7000", UNTOUCHED },	{ "0", "active", "900", 57 },
+		{ "KILL", "active", "900", 0 }, { "0", "failed", "900", 0 },
+		{ "0", "inactive", "900", 0 },	{ "0", "active", "7000", 0 },
+		{ "0", "active", "900", 57 },	{ nullptr, "active", "900", 57 },
 	};
 
 	for (size_t i = 0; i < ARRAY_SIZE(ends); i++) {
@@ -232,7 +235,7 @@ static void there_is_no_wait_once_a_pacemaker_may_have_left_services(void **)
 		corosync_start_us = "900";
 		assert_true(boot_wait_note_end("0"));
 		play(&next, 1);
-		has_left_services = false;
+		exists[SERVICES_LEFT] = false;
 	}
 }
 
@@ -245,7 +248,7 @@ static void the_orderly_end_of_a_long_run_brings_the_wait_back(void **)
 	corosync_start_us = "900";
 	pacemaker_end_us = "400000000";
 	assert_true(boot_wait_note_end("KILL"));
-	assert_true(has_left_services);
+	assert_true(exists[SERVICES_LEFT]);
 	assert_true(boot_wait_note_end("0"));
 	play(&next, 1);
 }
@@ -254,109 +257,78 @@ static void only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum(v
 {
 	static const struct boot cases[] = {
 		{ .start_s = 0 },
-		{ .quorum_s = 57, .start_s = 57, .any = true },
 		{ .quorum_s = 57, .start_s = 57, .cib = CIB("", "<master id='m'/>") },
 		{ .quorum_s = 57,
 		  .start_s = 57,
 		  .cib = CIB("", "<bundle id='b'><podman promoted-max='1'/></bundle>") },
-		{ .quorum_s = 3600, .start_s = 3600, .group = "Group Name\ncrmd" },
 		{ .quorum_s = NEVER, .ended_s = 40, .start_s = 40 },
 		{ .quorum_s = NEVER, .silent_s = 40, .start_s = 69 },
-		{ .quorum_s = 57, .crashed = true, .no_qarbd = true, .start_s = 57 },
 	};
 
 	play(cases, ARRAY_SIZE(cases));
 }
 
-static void the_former_primary_is_awaited_for_five_minutes(void **)
+static void only_two_groups_show_that_a_member_is_ready(void **)
 {
 	static const struct boot cases[] = {
-		{ .primary = 1, .quorum_s = 35, .start_s = 300 },
-		{ .primary = 1, .primary_back_s = 60, .start_s = 60 },
-		{ .primary = 1, .ended_s = 40, .start_s = 40 },
-		{ .primary = 1, .any = true, .start_s = 0 },
-		{ .primary = 1, .group = "Group Name\ncrmd", .start_s = 0 },
-		{ .recorded = "1\n", .start_s = 300 },
-		/* The record stays for a second power cut. */
-		{ .pair = true, .primary = 1, .primary_back_s = 60, .start_s = 60 },
+		{ .group_s = 45, .start_s = 45 },
+		{ .group = GROUP("crmd\0"), .group_s = 45, .start_s = 45 },
+		{ .group = GROUP("crmd"), .start_s = 0 },
+		{ .group = GROUP("my-crmd"), .start_s = 300 },
+		{ .group = GROUP("crmd2"), .start_s = 300 },
+		{ .group = GROUP("qarb"), .start_s = 300 },
 	};
 
 	play(cases, ARRAY_SIZE(cases));
 }
 
-static void a_member_is_awaited_until_it_could_start_pacemaker(void **)
+static void the_group_is_joined_again_after_a_restart_of_corosync(void **)
 {
-	static const struct boot cases[] = {
-		{ .pair = true, .primary = 1, .primary_back_s = 1, .ready_s = 45, .start_s = 45 },
-		{ .primary_back_s = 1, .quorum_s = 1, .ready_s = 45, .start_s = 45 },
-		{ .primary = 1, .primary_back_s = 20, .ready_s = 65, .start_s = 65 },
-		{ .qnetd = true,
-		  .recorded = "1\n",
-		  .primary_back_s = 20,
-		  .ready_s = NEVER,
-		  .start_s = 300 },
-		{ .group = "Group Name\ncrmd",
-		  .primary_back_s = 1,
-		  .quorum_s = 1,
-		  .ready_s = NEVER,
-		  .start_s = 1 },
-		{ .any = true, .primary_back_s = 1, .quorum_s = 1, .ready_s = NEVER, .start_s = 1 },
-	};
+	static const struct boot next = { .corosync_restarts_s = 20, .group_s = 45, .start_s = 45 };
 
-	play(cases, ARRAY_SIZE(cases));
+	play(&next, 1);
+	assert_in_range(joined_ms, 20000, 21000);
 }
 
-static void a_later_standby_learns_the_primary_from_one_that_waits(void **)
+/* returns: the verbs that systemctl got for Pacemaker, whose job ends after start_s. */
+static const char *ask_for_start(bool booting, uint32_t start_s)
 {
-	static const struct boot cases[] = {
-		{ .group = WAITS_FOR("2"), .start_s = 0 },
-		{ .group = WAITS_FOR("1"), .primary_back_s = 60, .start_s = 60 },
-		{ .group = WAITS_FOR("3"), .primary = 1, .primary_back_s = 60, .start_s = 60 },
-		/* The other standby reboots. */
-		{ .group = WAITS_FOR("1"), .group_ends_s = 40, .start_s = 300 },
-	};
+	static struct boot held;
 
-	play(cases, ARRAY_SIZE(cases));
-	assert_string_equal(record, "1\n");
-	assert_string_equal(joined, "qarb-wait-1");
+	held.start_s = start_s;
+	boot = &held;
+	now_ms = 0;
+	commands[0] = '\0';
+	exists[REASON] = true;
+	assert_true(boot_wait_free_command(booting));
+	assert_false(exists[SKIP]);
+	return commands;
 }
 
-static void the_arbiter_knows_better_than_the_record_of_an_earlier_wait(void **)
+static void a_command_returns_after_ten_seconds_but_the_boot_waits(void **)
 {
-	static const struct boot cases[] = {
-		{ .recorded = "1\n", .primary = 3, .primary_back_s = 60, .start_s = 300 },
-	};
+	static const char freed[] = "restart(skipped) reset-failed(skipped) start ";
 
-	play(cases, ARRAY_SIZE(cases));
-	assert_string_equal(record, "3\n");
-	assert_string_equal(joined, "qarb-wait-3");
-}
-
-static void with_a_qnetd_only_the_record_of_qarbd_names_the_awaited_node(void **)
-{
-	static const struct boot cases[] = {
-		{ .qnetd = true, .recorded = "1\n", .quorum_s = 12, .start_s = 300 },
-		{ .qnetd = true, .recorded = "1\n", .primary_back_s = 60, .start_s = 60 },
-		{ .qnetd = true, .recorded = "1\n", .ended_s = 40, .start_s = 40 },
-		{ .qnetd = true, .start_s = 0 },
-	};
-
-	play(cases, ARRAY_SIZE(cases));
+	assert_string_equal(ask_for_start(true, 60), "");
+	/* A boot that is held does not end, so this one is a command. */
+	assert_string_equal(ask_for_start(true, 60), freed);
+	assert_in_range(now_ms, 10000, 12000);
+	assert_string_equal(ask_for_start(false, 9), "");
+	exists[SKIP] = true;
+	assert_string_equal(ask_for_start(false, 60), "reset-failed(skipped) start ");
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(other_clusters_and_nodes_that_may_serve_do_not_wait),
+		cmocka_unit_test(other_clusters_are_not_held),
 		cmocka_unit_test(there_is_no_wait_once_a_pacemaker_may_have_left_services),
 		cmocka_unit_test(the_orderly_end_of_a_long_run_brings_the_wait_back),
 		cmocka_unit_test(
 			only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum),
-		cmocka_unit_test(the_former_primary_is_awaited_for_five_minutes),
-		cmocka_unit_test(a_member_is_awaited_until_it_could_start_pacemaker),
-		cmocka_unit_test(a_later_standby_learns_the_primary_from_one_that_waits),
-		cmocka_unit_test(the_arbiter_knows_better_than_the_record_of_an_earlier_wait),
-		cmocka_unit_test(with_a_qnetd_only_the_record_of_qarbd_names_the_awaited_node),
+		cmocka_unit_test(only_two_groups_show_that_a_member_is_ready),
+		cmocka_unit_test(the_group_is_joined_again_after_a_restart_of_corosync),
+		cmocka_unit_test(a_command_returns_after_ten_seconds_but_the_boot_waits),
 	};
 
 	return cmocka_run_group_tests(tests, nullptr, nullptr);

@@ -58,8 +58,7 @@ static void an_edit_that_a_reload_rejects_is_refused(void **)
 	demand(move_is_refused("ring1_addr of node 2"));
 	demand(run(setup, "--yes") == 0 && said("ring1_addr. This change does not reload"));
 	mock_reset(pair);
-	edit("totem.interface.knet_transport", "sctp");
-	edit("totem.interface.linknumber", "1");
+	edit("totem.interface.1.knet_transport", "sctp");
 	demand(move_is_refused("knet_transport of link 1"));
 	mock->cmap = "totem.interface.1.knet_transport (str) = sctp\n";
 	demand(move() == 0 && !said("not loaded"));

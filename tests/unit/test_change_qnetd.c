@@ -24,6 +24,15 @@
 static const char pair[] = FILE_OF(NODE(1) NODE(2), NET);
 static const char two_node[] = FILE_OF(NODE(1) NODE(2), " two_node: 1\n");
 
+static const char *wait_reason;
+
+const char *__wrap_boot_wait_reason(void);
+
+const char *__wrap_boot_wait_reason(void)
+{
+	return wait_reason;
+}
+
 static void put_everywhere(const char *path, const char *text)
 {
 	mock_put(0, path, text);
@@ -109,7 +118,9 @@ static void set_adds_a_section_that_remove_takes_away(void **)
 	demand(run(undo, "--yes") == 0 && !loaded("qarb") && program_is(true));
 	demand(run(set, "--yes", "workload=auto") == 0 && run(set, "--yes", "workload=") == 0);
 	demand(node_same(mock->node[1].loaded, pair));
-	demand(run(timing, "--apply", "--yes") == 0 && !loaded("timeout"));
+	demand(run(timing, "--apply", "--yes") == 0 && !loaded(" timeout") &&
+	       !loaded("sync_timeout"));
+	demand(loaded("knet_ping_interval: 200") && run(undo, "--yes") == 0);
 	demand(run(set, "--yes", "witness=w1") == COMMAND_FAILED && said("setup ARBITER"));
 	demand(run(arbiter, "add", "witness:w1") == COMMAND_FAILED && said("setup ARBITER"));
 	demand(run(set, "--yes", "workload=auto") == 0 && run(remove, "--yes") == 0);
@@ -143,6 +154,16 @@ static void the_commands_work_beside_the_package(void **)
 	demand(file_is_untouched());
 	demand(run(remove, "--yes", "--no-device") == 0 && loaded("two_node: 1") &&
 	       !loaded("model"));
+}
+
+static void remove_refuses_on_a_node_that_waits(void **)
+{
+	mock_reset(pair);
+	demand(run(setup, "--yes") == 0);
+	wait_reason = "Pacemaker waits";
+	demand(run(remove, "--yes") == COMMAND_UNSAFE && program_is(true));
+	demand(run(remove, "--yes", "--no-device") == COMMAND_UNSAFE && program_is(true));
+	wait_reason = nullptr;
 }
 
 /* in: back, whether an unfinished change is then taken back instead of finished. */
@@ -375,6 +396,7 @@ int main(void)
 		cmocka_unit_test(set_adds_a_section_that_remove_takes_away),
 		cmocka_unit_test(the_pair_moves_on_to_a_witness_and_back),
 		cmocka_unit_test(the_commands_work_beside_the_package),
+		cmocka_unit_test(remove_refuses_on_a_node_that_waits),
 		cmocka_unit_test(both_ways_survive_a_fault_at_any_point),
 		cmocka_unit_test(the_model_suits_the_tool),
 		cmocka_unit_test(a_copy_of_the_unit_is_found_before_any_change),

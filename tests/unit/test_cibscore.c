@@ -1,39 +1,49 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Whether a saved CIB keeps promotion scores in its configuration. */
+/* What the promotion scores in the configuration of a saved CIB show. */
 #include "fixture_tool.h"
 #include "cib/scheduler/score.h"
 
 #define IN(element, content) "<" element ">" content "</" element ">"
-#define ATTRIBUTE(name) IN("instance_attributes", "<nvpair name='" name "' value='1001'/>")
+#define SCORE(value) IN("instance_attributes", "<nvpair name='master-pg' value='" value "'/>")
 #define CONFIGURATION(content) IN("cib", IN("configuration", content))
-#define SECOND_NODE(content) CONFIGURATION(IN("nodes", "<node/>" IN("node", content)))
+#define NODES(first, second)                                                                       \
+	CONFIGURATION(IN("nodes", "<node id='1'>" first "</node><node id='2'>" second "</node>"))
 
-static void only_a_score_among_the_nodes_is_permanent(void **)
+static void the_scores_among_the_nodes_show_a_replaced_primary(void **)
 {
 	static const struct {
-		bool permanent;
+		uint32_t primary; /* its ID, or 0 */
+		bool second_is_replaced;
 		const char *cib;
 	} cases[] = {
-		{ true, SECOND_NODE(ATTRIBUTE("standby") ATTRIBUTE("master-pg")) },
-		{ false, SECOND_NODE(ATTRIBUTE("standby")) },
-		{ false, CONFIGURATION("<nodes/>" IN("resources", ATTRIBUTE("master-max"))) },
-		{ false, IN("cib", IN("status", IN("node_state", ATTRIBUTE("master-drbd")))) },
-		{ false, "<cib><configuration>" },
-		{ false, "" },
+		{ 1, false, NODES(SCORE("1001"), SCORE("1000")) },
+		{ 2, false, NODES("", SCORE("1001")) },
+		{ 2, false, NODES(SCORE("-1000"), SCORE("1001")) },
+		{ 0, true, NODES(SCORE("1001"), SCORE("1001")) },
+		{ 1, true, NODES(SCORE("1001"), SCORE("-1000")) },
+		{ 0, false, NODES("", "") },
+		{ 0, false, CONFIGURATION("<nodes/>" IN("resources", SCORE("1"))) },
+		{ 0, false, IN("cib", IN("status", IN("node_state", SCORE("1001")))) },
+		{ 0, false, "<cib><configuration>" },
+		{ 0, false, "" },
 	};
 
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct cibscore_kept kept;
+
 		write_conf(cases[i].cib);
-		if (cibscore_any_is_permanent(conf) != cases[i].permanent)
+		kept = cibscore_read_kept(conf);
+		if (kept.primaries.node_id[0] != cases[i].primary ||
+		    members_contain(&kept.replaced, 2) != cases[i].second_is_replaced)
 			fail_msg("%s", cases[i].cib);
 	}
-	assert_false(cibscore_any_is_permanent("/nonexistent"));
+	assert_int_equal(cibscore_read_kept("/nonexistent").primaries.count, 0);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(only_a_score_among_the_nodes_is_permanent),
+		cmocka_unit_test(the_scores_among_the_nodes_show_a_replaced_primary),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

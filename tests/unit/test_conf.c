@@ -36,6 +36,14 @@ static void a_key_goes_where_an_administrator_would_write_it(void **)
 		  "aa {\n x: 1\n b: {\n  y: V\n }\n}\naa {\n}\n" },
 		{ "bb {\n    x: 1\n}\naa {\n\tx: 1\n}\n", "aa.b.y",
 		  "bb {\n    x: 1\n}\naa {\n\tx: 1\n\tb {\n\t\ty: V\n\t}\n}\n" },
+		{ "totem {\n x: 1\n interface {\n  y: 1\n }\n}\n", "totem.interface.1.y",
+		  "totem {\n x: 1\n interface {\n  y: 1\n }\n interface {\n  linknumber: 1\n  y: "
+		  "V\n }\n}\n" },
+		{ "totem {\n interface {\n  y: 1\n  linknumber: 2\n }\n interface {\n  y: 1\n  # "
+		  "linknumber: 2\n }\n}\n",
+		  "totem.interface.2.y",
+		  "totem {\n interface {\n  y: V\n  linknumber: 2\n }\n interface {\n  y: 1\n  # "
+		  "linknumber: 2\n }\n}\n" },
 		{ "aab {\n x: 1\n}\n", "aa.x", "aab {\n x: 1\n}\naa {\n x: V\n}\n" },
 		{ "aa {\n b.x: 1\n}\n", "aa.b.x", "aa {\n b.x: V\n}\n" },
 	};

@@ -162,7 +162,7 @@ static void test_a_wrong_key_is_named(void **state)
 		{ EXEC "mode", "always", "off, on, sync" },
 		{ QARB "tie_breaker", "highest", "section net" },
 		{ QARB "evict_on_score", "on", "qarbctl setup witness:" },
-		{ QARB "cold_start", "last", "qarbctl setup witness:" },
+		{ QARB "cold_start", "all", "qarbctl setup witness:" },
 		{ QARB "end_consensus", "on", "qarbctl setup witness:" },
 		{ QARB "on_loss", "reboot", "qarbctl setup witness:" },
 		{ QARB "watchdog", "/dev/watchdog", "qarbctl setup witness:" },
@@ -246,6 +246,53 @@ static void test_heuristics_are_as_many_and_as_long_as_for_qdevice(void **)
 	assert_string_not_equal(k[0].name, k[1].name);
 }
 
+/* Nodes compare the keys as they are written, so the hash may differ. */
+static void parse_for_the_decider(struct config *c)
+{
+	accepted();
+	*c = config;
+	c->policy.hash = 0;
+}
+
+/* pcs writes few keys, and crmsh spells most defaults out. */
+static void test_a_key_that_is_left_out_has_its_default(void **state)
+{
+	static const char *const defaults[][2] = {
+		{ DEVICE "votes", "1" },
+		{ DEVICE "timeout", "10000" },
+		{ DEVICE "sync_timeout", "30000" },
+		{ DEVICE "master_wins", "0" },
+		{ NET "tls", "on" },
+		{ NET "port", "5403" },
+		{ NET "tie_breaker", "lowest" },
+		{ NET "keep_active_partition_tie_breaker", "on" },
+		{ NET "connect_timeout", "8000" },
+		{ NET "force_ip_version", "0" },
+		{ EXEC "mode", "off" },
+		{ "quorum.two_node", "0" },
+		{ "quorum.wait_for_all", "0" },
+		{ "nodelist.node.0.quorum_votes", "1" },
+		{ "totem.transport", "knet" },
+		{ "totem.token", "3000" },
+		{ "totem.token_coefficient", "650" },
+		{ "totem.consensus", "3600" },
+	};
+	static struct config left_out, written;
+
+	for (size_t i = 0; i < ARRAY_SIZE(defaults); i++) {
+		(void)start_net(state);
+		set(NET "algorithm", "lms");
+		drop(DEVICE "votes");
+		parse_for_the_decider(&left_out);
+		set(defaults[i][0], defaults[i][1]);
+		parse_for_the_decider(&written);
+		assert_memory_equal(&left_out.nodes, &written.nodes, sizeof(written.nodes));
+		assert_memory_equal(&left_out.policy, &written.policy, sizeof(written.policy));
+		assert_memory_equal(&left_out.net, &written.net, sizeof(written.net));
+		assert_true(nodelist_votes_suffice(&left_out.nodes, 1));
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -260,6 +307,7 @@ int main(void)
 		cmocka_unit_test_setup(test_all_heuristics_must_pass, start_net),
 		cmocka_unit_test_setup(test_a_wrong_key_is_named, start_net),
 		cmocka_unit_test_setup(test_three_nodes_need_a_witness, start_net),
+		cmocka_unit_test(test_a_key_that_is_left_out_has_its_default),
 		cmocka_unit_test(test_the_serving_node_wins_unless_the_file_chooses),
 		cmocka_unit_test(test_a_missing_id_is_derived_as_by_corosync),
 	};

@@ -7,6 +7,9 @@
 
 #include <cmocka.h>
 
+#include <glib.h>
+
+#include "cib/programs.h"
 #include "fence-bridge/former_primary.h"
 #include "fixture_cibedit.h"
 
@@ -57,7 +60,7 @@ static void only_a_primary_that_is_fenced_and_replaced_loses_its_score(void **)
 		{ "a member again", false, { ALPHA("in_ccm='true' expected='down'") } },
 		{ "a removed node", false, { "//node[@id='1']", "" } },
 		{ "a standby is down", false, { SCORE("1000") } },
-		{ "lowered already", false, { SCORE(FORMER_PRIMARY_SCORE) } },
+		{ "lowered already", false, { SCORE("-1000") } },
 		{ "no promotion", false, { SUCCESSOR(DONE("start", "0")) } },
 		{ "a failed promotion", false, { SUCCESSOR(DONE("promote", "1")) } },
 		{ "a crashed primary", false, { SUCCESSOR(DONE("monitor", "9")) } },
@@ -78,7 +81,7 @@ static void only_a_primary_that_is_fenced_and_replaced_loses_its_score(void **)
 			fail_msg("%s", rows[i].what);
 		if (rows[i].found) {
 			assert_string_equal(p.node, "alpha");
-			assert_string_equal(p.attribute, "master-pg");
+			assert_string_equal(cibxml_id(p.score), "a");
 		}
 		cibxml_free(cib);
 	}
@@ -94,10 +97,66 @@ static void nothing_is_written_without_quorum(void **)
 	cibxml_free(cib);
 }
 
+static xmlNode *live_cib;
+static GSourceFunc timer;
+static char update[512];
+static int exit_code;
+
+const xmlNode *__wrap_cib_link_copy(void);
+guint __wrap_g_timeout_add(guint ms, GSourceFunc function, gpointer user);
+int __wrap_cibprograms_try(const struct cibprograms_call *call);
+
+const xmlNode *__wrap_cib_link_copy(void)
+{
+	return live_cib;
+}
+
+guint __wrap_g_timeout_add(guint, GSourceFunc function, gpointer)
+{
+	assert_null(timer);
+	timer = function;
+	return 1;
+}
+
+int __wrap_cibprograms_try(const struct cibprograms_call *call)
+{
+	assert_int_equal(call->program, PROGRAM_CIBADMIN);
+	assert_string_equal(call->args[0], "--modify");
+	(void)snprintf(update, sizeof(update), "%s", call->args[2]);
+	return exit_code;
+}
+
+[[gnu::format(printf, 2, 3)]]
+static void no_log(int, const char *, ...)
+{
+}
+
+static void one_update_lowers_the_lasting_score_and_outranks_the_old_cib(void **)
+{
+	live_cib = cibxml_parse(failed_over);
+	cibxml_set(live_cib, "admin_epoch", "6");
+	/* The first attempt fails, and the next change of the CIB brings another one. */
+	for (exit_code = 1; exit_code >= 0; exit_code--) {
+		former_primary_follow(live_cib, no_log);
+		former_primary_follow(live_cib, no_log);
+		assert_non_null(timer);
+		assert_int_equal(timer(nullptr), G_SOURCE_REMOVE);
+		assert_string_equal(update,
+				    "<cib admin_epoch=\"7\"><configuration><nodes><node id=\"1\">"
+				    "<instance_attributes id=\"nodes-1\">"
+				    "<nvpair id=\"a\" name=\"master-pg\" value=\"-1000\"/>"
+				    "</instance_attributes></node></nodes></configuration></cib>");
+		timer = nullptr;
+		update[0] = 0;
+	}
+	cibxml_free(live_cib);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_a_primary_that_is_fenced_and_replaced_loses_its_score),
+		cmocka_unit_test(one_update_lowers_the_lasting_score_and_outranks_the_old_cib),
 		cmocka_unit_test(nothing_is_written_without_quorum),
 	};
 

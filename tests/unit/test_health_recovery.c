@@ -44,9 +44,11 @@ static void with_permanent_scores_a_former_primary_is_prepared_first(void **)
 {
 	static const char prepare[] = "if a primary was replaced, first prepare that node as "
 				      "databases.md says, or it can be promoted again; then ";
+	const struct members first = { .count = 1, .node_id = { 1 } };
+	const struct members second = { .count = 1, .node_id = { 2 } };
 	struct lab *l = cluster_new(pair);
 
-	cib_keeps_scores = true;
+	cib_scores = (struct cibscore_kept){ .primaries = first, .replaced = second };
 	cluster_bridge(l, 1, UNABLE_STOPPED);
 	lab_run(l, 8000);
 	cluster_ask(l, 0, 0);
@@ -57,7 +59,13 @@ static void with_permanent_scores_a_former_primary_is_prepared_first(void **)
 	lab_run(l, 8000);
 	cluster_ask(l, 0, 0);
 	assert_first("node-down", text_make("%sboot node2 and start ", prepare));
-	cib_keeps_scores = false;
+	/* It is a standby, or a primary that nobody has replaced. */
+	cib_scores = (struct cibscore_kept){ .primaries = first };
+	assert_first("node-down", "boot node2 and start ");
+	assert_null(strstr(health_judge(&shown)->advice, "primary"));
+	cib_scores = (struct cibscore_kept){ .primaries = second };
+	assert_null(strstr(health_judge(&shown)->advice, "primary"));
+	cib_scores = (struct cibscore_kept){};
 	assert_null(strstr(health_judge(&shown)->advice, "primary"));
 	free(l);
 }

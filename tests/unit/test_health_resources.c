@@ -437,6 +437,29 @@ static void a_node_that_was_fenced_after_it_left_is_not_told_to_start_pacemaker(
 		memset(&node2->ring, 0, sizeof(node2->ring));
 		assert_string_equal(codes_of(examine_with(DB, event)), cases[i].code);
 	}
+	/* It has lost its power while it served. */
+	cluster_ask(l, 0, 0);
+	assert_string_equal(codes_of(examine_with(DB, "")), "node-down");
+	assert_string_equal(
+		codes_of(examine_with(DB, text_make("<fence_event action='reboot' target=\"it's\" "
+						    "status='success' completed='%s'/>",
+						    ctl_local_time(time(nullptr) - 1)))),
+		"node-fenced");
+	free(l);
+}
+
+/* After a failed stop the node is a member, and Pacemaker gives up after some attempts. */
+static void a_failed_fencing_of_an_unclean_member_is_tried_again(void **)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	cluster_ask(l, 0, 0);
+	shown.status.pacemaker.failed_count = 1;
+	shown.status.pacemaker.failed[0].node_id = 2;
+	crm_mon = STATE("<node id='2' name='two' online='true' unclean='false'/>", "");
+	assert_non_null(strstr(health_examine(&shown)->advice, "--cleanup --history node2"));
+	crm_mon = STATE("<node id='2' name='two' online='true' unclean='true'/>", "");
+	assert_non_null(strstr(health_examine(&shown)->advice, "'stonith_admin --reboot node2'"));
 	free(l);
 }
 
@@ -516,6 +539,7 @@ int main(void)
 		cmocka_unit_test(a_peer_that_cannot_serve_is_named_without_its_report),
 		cmocka_unit_test(a_failed_action_withdraws_the_failovers_that_would_repeat_it),
 		cmocka_unit_test(a_member_that_is_being_fenced_counts_as_lost),
+		cmocka_unit_test(a_failed_fencing_of_an_unclean_member_is_tried_again),
 		cmocka_unit_test(a_confirmation_by_hand_repairs_no_fence_device),
 		cmocka_unit_test(
 			a_node_that_was_fenced_after_it_left_is_not_told_to_start_pacemaker),

@@ -126,6 +126,16 @@ static void a_cold_start_has_no_countdown(void **)
 	free(l);
 }
 
+static void a_standby_that_would_wait_alone_is_a_problem(void **)
+{
+	struct lab *l = cluster_new(pair);
+
+	cluster_ask(l, 0, 0);
+	shown.status.arb.disk[0].peer[1].would_wait = true;
+	assert_int_equal(assert_first("would-not-take-over", "on node2")->fatal_nodes, 1);
+	free(l);
+}
+
 static void a_reset_is_announced_before_a_loss_of_the_vote(void **)
 {
 	struct lab *l = cluster_new(pair);
@@ -164,6 +174,7 @@ int main(void)
 		cmocka_unit_test(the_wait_after_a_failed_write_is_no_silent_disk),
 		cmocka_unit_test(the_grace_after_a_shared_outage_has_its_countdown),
 		cmocka_unit_test(a_cold_start_has_no_countdown),
+		cmocka_unit_test(a_standby_that_would_wait_alone_is_a_problem),
 		cmocka_unit_test(a_reset_is_announced_before_a_loss_of_the_vote),
 		cmocka_unit_test(no_countdown_runs_without_the_arbiters),
 	};

@@ -39,7 +39,8 @@ static void no_promise_exceeds_what_was_measured(void **)
 		uint32_t failover, cut, pause;
 	} table[] = {
 		{ 3000, 3600, 2250, false, 6400, 3500, 5500 },
-		{ 1000, 1200, 750, false, 2300, 1000, 1500 },
+		{ 1000, 1200, 750, false, 2300, 800, 1200 },
+		{ 3000, 200, 1000, false, 3200, 800, 1200 },
 		{ 3000, 600, 1190, false, 3700, 1000, 2000 },
 		{ 1640, 1968, 1230, false, 3600, 2000, 2000 },
 		{ 1000, 2400, 750, false, 3400, 2000, 2500 },
@@ -56,9 +57,9 @@ static void no_promise_exceeds_what_was_measured(void **)
 		struct times_tolerance t;
 
 		timing_derive(&p);
-		t = times_tolerance(&p, false);
+		t = times_tolerance(&p, (struct link_times){}, false);
 		assert_in_range(t.link_cut_ms, table[i].cut * 2 / 5, table[i].cut);
-		assert_in_range(t.node_pause_ms, table[i].pause * 3 / 5, table[i].pause);
+		assert_in_range(t.node_pause_ms, table[i].pause / 3, table[i].pause);
 		assert_in_range(times_advance(&p, timing_own_takeover_ms(&p), 0).failover_ms,
 				table[i].failover - 100, table[i].failover * 11 / 10);
 	}
@@ -71,10 +72,10 @@ static void each_profile_says_what_it_gives(void **)
 		unsigned long dead, failover, cut, pause, outage;
 		bool offers;
 	} table[] = {
-		{ "default", 2250, 6600, 2880, 3600, 25000, false },
-		{ "fast", 750, 2200, 960, 1200, 25000, true },
+		{ "default", 2250, 6600, 5500, 5500, 25000, false },
+		{ "fast", 750, 2200, 1500, 1500, 25000, true },
 		{ "fast-patient", 1500, 4031, 16000, 3029, 25000, true },
-		{ "cloud", 22500, 66000, 28800, 36000, 24374, false },
+		{ "cloud", 22500, 66000, 59500, 59500, 24374, false },
 	};
 	static const char *const files[] = { "totem {\n token: 5000\n consensus: 600\n}\n" PAIR,
 					     CLUSTER("", ""), PATIENT("") };
@@ -91,6 +92,66 @@ static void each_profile_says_what_it_gives(void **)
 		assert_int_equal(shown("arbiter pause"), table[i].outage);
 		assert_int_equal(strstr(out, "transition-delay") != nullptr, table[i].offers);
 		assert_null(strstr(out, "warning"));
+	}
+}
+
+static void what_is_asked_for_is_tolerated(void **)
+{
+	static const struct {
+		const char *seconds;
+		unsigned long ms;
+	} asked[] = { { "1", 1000 }, { "1.5", 1500 }, { "2.251", 2251 }, { "120", 120000 } };
+	static const char *const files[] = {
+		CLUSTER("", ""),
+		CLUSTER(" token: 9000\n consensus: 200\n heartbeat_failures_allowed: 3\n", ""),
+		CLUSTER(" interface {\n  knet_pong_count: 9\n }\n", ""),
+		CLUSTER("", "   on_loss: reboot\n"),
+		PATIENT(""),
+	};
+
+	for (size_t n = 0; n < ARRAY_SIZE(asked) * ARRAY_SIZE(files); n++) {
+		size_t i = n % ARRAY_SIZE(asked);
+
+		write_conf(files[n / ARRAY_SIZE(asked)]);
+		assert_int_equal(timing("--tolerate", asked[i].seconds), 0);
+		assert_in_range(shown("node pause"), asked[i].ms, asked[i].ms + 10);
+		assert_true(shown("link cut") >= asked[i].ms);
+		assert_null(strstr(out, "warning"));
+	}
+	write_conf(CLUSTER("", ""));
+	assert_int_equal(timing("--tolerate=4"), 0);
+	prints("  token: 2250\n");
+	prints("totem.interface.0.knet_ping_timeout becomes 1125");
+	write_conf(CLUSTER(" transport: udpu\n", ""));
+	assert_int_equal(timing("--tolerate=4"), 0);
+	assert_null(strstr(out, "knet"));
+}
+
+/* With token 1000, knet's own timers lose the ring in a cut of 0.9 s. */
+static void the_slowest_link_counts(void **)
+{
+#define QUICK(link)                                                                                \
+	" interface {\n  knet_ping_interval: 200\n  knet_pong_count: 1\n  linknumber: " #link      \
+	"\n }\n"
+#define TWO_LINKS(totem) CLUSTER(" token: 1000\n" totem, "")
+	static const struct {
+		const char *file;
+		unsigned long cut;
+	} rows[] = {
+		{ TWO_LINKS(""), 700 },
+		{ TWO_LINKS(QUICK(2)), 700 },
+		{ TWO_LINKS(QUICK(0)), 700 },
+		{ TWO_LINKS(QUICK(2) QUICK(0)), 1500 },
+		{ TWO_LINKS(" transport: udpu\n"), 1900 },
+	};
+
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		const char *id = strstr(rows[i].file, "  nodeid");
+
+		write_conf(text_make("%.*s  ring0_addr: a\n  ring2_addr: b\n%s",
+				     (int)(id - rows[i].file), rows[i].file, id));
+		assert_int_equal(timing("-o", "text"), 0);
+		assert_int_equal(shown("link cut"), rows[i].cut);
 	}
 }
 
@@ -174,7 +235,25 @@ static void a_qnetd_has_times_of_its_own(void **)
 
 static void mistakes_are_refused(void **)
 {
+	static const char *const times[] = { "",
+					     ".",
+					     "0.999",
+					     "120.001",
+					     "3s",
+					     "3.",
+					     "1,5",
+					     "-3",
+					     "1e1",
+					     "1.2345",
+					     "1.2.3",
+					     " 3",
+					     "99999999999999999999" };
+
 	write_conf(CLUSTER("", ""));
+	for (size_t i = 0; i < ARRAY_SIZE(times); i++)
+		refused(timing("--tolerate", times[i]), COMMAND_USAGE, "must be 1 to 120 seconds");
+	refused(timing("--tolerate=3", "--token=1000"), COMMAND_USAGE, "excludes");
+	refused(timing("--tolerate=3", "--profile=fast"), COMMAND_USAGE, "excludes");
 	refused(timing("--profile=patient"), COMMAND_USAGE, "default|fast|fast-patient|cloud");
 	refused(timing("--profile="), COMMAND_USAGE, "must be one of");
 	refused(timing("--profile=fast-patient", "--token=30000"), COMMAND_UNSAFE, "too short");
@@ -215,6 +294,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(no_promise_exceeds_what_was_measured),
 		cmocka_unit_test(each_profile_says_what_it_gives),
+		cmocka_unit_test(what_is_asked_for_is_tolerated),
+		cmocka_unit_test(the_slowest_link_counts),
 		cmocka_unit_test(a_suggestion_has_all_keys_to_write_and_to_remove),
 		cmocka_unit_test(the_present_configuration_has_the_same_lines),
 		cmocka_unit_test(with_end_consensus_dead_ms_and_the_consensus_stay),

@@ -34,7 +34,7 @@ static void prepare(struct lab *l, const struct loop *c)
 		if (c->others_unfit)
 			send_event(l, i, &unfit);
 	}
-	l->node[0].arb.warm = !c->cold;
+	l->node[0].arb.cold.warm = !c->cold;
 	lab_run(l, 500);
 }
 

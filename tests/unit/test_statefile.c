@@ -13,6 +13,18 @@
 #include "sys/smallfile.h"
 
 static char directory[64];
+static uint32_t directories_flushed;
+
+int __real_fsync(int fd);
+int __wrap_fsync(int fd);
+
+int __wrap_fsync(int fd)
+{
+	struct stat st;
+
+	directories_flushed += fstat(fd, &st) == 0 && S_ISDIR(st.st_mode);
+	return __real_fsync(fd);
+}
 
 static int make_folder(void **)
 {
@@ -63,6 +75,18 @@ static void a_failed_write_is_reported(void **)
 	assert_false(holds("/nonexistent/directory", "one"));
 }
 
+/* Otherwise a power cut can take the change back. */
+static void each_change_is_flushed_with_its_directory(void **)
+{
+	directories_flushed = 0;
+	assert_int_equal(statefile_write(directory, "configured", "one"), RC_OK);
+	assert_int_equal(directories_flushed, 1);
+	assert_int_equal(statefile_remove(directory, "configured"), RC_OK);
+	assert_int_equal(directories_flushed, 2);
+	assert_false(holds(directory, "one"));
+	assert_int_equal(statefile_remove(directory, "configured"), RC_OK);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -70,6 +94,8 @@ int main(void)
 						remove_folder),
 		cmocka_unit_test_setup_teardown(an_empty_line_is_read_back, make_folder,
 						remove_folder),
+		cmocka_unit_test_setup_teardown(each_change_is_flushed_with_its_directory,
+						make_folder, remove_folder),
 		cmocka_unit_test(a_failed_write_is_reported),
 	};
 

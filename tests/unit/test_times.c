@@ -310,7 +310,7 @@ static void rest_shortens_the_pause_that_end_consensus_tolerates(void **)
 			    .rest_ms = 10000 };
 
 	timing_derive(&p);
-	assert_int_equal(times_tolerance(&p, false).node_pause_ms, 1875);
+	assert_int_equal(times_tolerance(&p, (struct link_times){}, false).node_pause_ms, 1875);
 }
 
 /* With votequorum's defaults nothing but these two is in the way. */

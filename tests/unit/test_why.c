@@ -272,8 +272,8 @@ static void a_partition_that_cold_start_keeps_out_is_named(void **)
 	lab_run(l, 10000);
 	ask(l, 0, IPC_WHY);
 	show_all_forms();
-	assert_printed("this node has no vote: the cluster was down, and cold_start waits for "
-		       "other nodes");
+	assert_printed("this node has no vote: cold_start waits for other nodes, which may have "
+		       "newer data");
 	free(l);
 	n.view[0] = (struct decision_view){ .set = 1, .cold = true };
 	assert_non_null(strstr(status_not_ranked(&n, &n.view[0]), "cold_start"));

@@ -258,6 +258,27 @@ static const char *fences_first_hang_obstacle(const struct reading *r, bool leav
 	return "";
 }
 
+static bool has_roles(xmlHashTable *ids, const xmlNode *configuration)
+{
+	const xmlNode *resources = cibxml_child(configuration, "resources");
+
+	if (cibvalue_is(cibproperty_get(ids, configuration, "no-quorum-policy").value, "ignore"))
+		return false;
+	for (const xmlNode *n = resources; n != nullptr; n = cibxml_walk(resources, n)) {
+		bool promotable = cibxml_is(n, "master") ||
+				  cibvalue_number(cibxml_attribute(n, "promoted-max"), 0) > 0;
+
+		if (cibxml_is(n, "clone"))
+			promotable = cibvalue_truth(cibxml_meta(ids, configuration, n, "promotable",
+								nullptr)) == 1;
+		if (promotable &&
+		    !cibvalue_is(cibxml_meta(ids, configuration, n, "target-role", nullptr),
+				 "Stopped"))
+			return true;
+	}
+	return false;
+}
+
 struct fences_first fences_first_decide(const char *path)
 {
 	struct fences_first result = {};
@@ -272,6 +293,7 @@ struct fences_first fences_first_decide(const char *path)
 	else
 		(void)snprintf(r.reason, FENCES_FIRST_REASON_SIZE, "no CIB can be read from %.100s",
 			       path);
+	result.has_roles = result.known && has_roles(r.ids, r.configuration);
 	result.leaves_running = result.known && fences_first_leaves_running(r.ids, r.configuration);
 	if (result.leaves_running)
 		read_sbd(r, &result);

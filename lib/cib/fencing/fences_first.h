@@ -14,6 +14,7 @@ struct fences_first {
 	bool known;	     /* a CIB was read */
 	bool leaves_running; /* see fences_first_leaves_running() */
 	bool fences_first;
+	bool has_roles; /* an enabled resource can be promoted, and that needs quorum */
 	/* No resource starts before a fencing has ended, and only sbd may leave a node running. */
 	bool waits_for_sbd;
 	bool has_watchdog_wait;		       /* Pacemaker may wait for a watchdog */

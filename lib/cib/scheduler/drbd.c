@@ -120,6 +120,8 @@ uint64_t cibdrbd_mark_stale(struct cibrunning *live, uint32_t own_node_id)
 	uint64_t digest = 0;
 	char *status = nullptr;
 
+	for (size_t k = 0; k < live->count; k++)
+		live->instance[k].stale = false;
 	for (CIBRUNNING_EACH(i, live)) {
 		const char *name = cibdrbd_name(live, i->rsc);
 		struct drbd_view view;

@@ -182,6 +182,34 @@ static void cibloss_note_doubts(const struct cibrunning *live, const struct memb
 	}
 }
 
+static bool cibloss_is_promoted_on(const struct cibrunning *a, const char *id, const char *node)
+{
+	for (CIBRUNNING_EACH(i, a))
+		if (i->role == ROLE_PROMOTED && cibxml_has(i->rsc, "id", id) &&
+		    cibxml_has(i->state, "uname", node))
+			return true;
+	return false;
+}
+
+void cibloss_list_successors(const struct cibrunning *live, const struct cibrunning *after,
+			     struct cibloss_successors *all)
+{
+	for (CIBRUNNING_EACH(i, after)) {
+		const char *node = cibxml_attribute(i->state, "uname");
+		struct cibloss_successor *s;
+
+		if (i->role != ROLE_PROMOTED || node == nullptr ||
+		    cibloss_is_promoted_on(live, cibxml_id(i->rsc), node))
+			continue;
+		all->item = reallocarray(all->item, all->count + 1, sizeof(*s));
+		if (all->item == nullptr)
+			abort();
+		s = &all->item[all->count++];
+		(void)snprintf(s->rsc, sizeof(s->rsc), "%s", cibxml_id(i->rsc));
+		(void)snprintf(s->node, sizeof(s->node), "%s", node);
+	}
+}
+
 /* returns: what is down, the most important first, and the intended ones only if there are no
  * others. The caller frees the items. */
 static struct suspects cibloss_list(const struct cibloss_cluster *l, const struct cibrunning *after)
@@ -248,8 +276,19 @@ void cibloss_advance(struct cibloss_cluster *l, struct cibrunning *a)
 			break;
 }
 
+void cibloss_assume_settled(struct cibloss_cluster *l)
+{
+	if (l->settled.cib != nullptr || l->failure != nullptr)
+		return;
+	cibrunning_open(&l->settled, cibxml_copy(l->live.cib));
+	l->is_assumed = true;
+}
+
 void cibloss_settle(struct cibloss_cluster *l)
 {
+	if (l->is_assumed)
+		cibrunning_close(&l->settled);
+	l->is_assumed = false;
 	if (l->settled.cib != nullptr || l->failure != nullptr)
 		return;
 	if (cibxml_child(cibxml_child(l->live.c.configuration, "resources"), nullptr) == nullptr)
@@ -421,16 +460,22 @@ struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_questi
 		q->causes->count = 0;
 	if (l->live.c.status == nullptr)
 		return cibloss_unknown(l, q);
-	cibloss_settle(l);
+	if (!l->is_assumed)
+		cibloss_settle(l);
 	if (!cibloss_runs_on(&l->live, &q->nodes, ROLE_STARTED) &&
 	    !cibloss_runs_on(&l->settled, &q->nodes, ROLE_STARTED))
 		return r;
-	if (l->settled.cib != nullptr && cibloss_recover(l, q, &no_obstacle, &after)) {
+	if (l->settled.cib != nullptr && cibloss_recover(l, q, &no_obstacle, &after) &&
+	    !cibloss_all_recover(l, &after))
+		cibloss_settle(l);
+	if (l->settled.cib != nullptr && after.cib != nullptr) {
 		struct suspects s = cibloss_list(l, &after);
 
 		cibloss_count(l, q, &after, &r);
 		cibloss_name(&s, r.names);
 		cibloss_note_doubts(&l->live, &q->nodes, &r);
+		if (q->successors != nullptr)
+			cibloss_list_successors(&l->live, &after, q->successors);
 		if (q->causes != nullptr && r.down > r.intended)
 			cibloss_explain(l, q, &s);
 		free(s.item);

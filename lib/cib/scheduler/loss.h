@@ -17,6 +17,7 @@ enum { CIBLOSS_FAILURE_SIZE = 48, CIBLOSS_NAMES_SIZE = 256 };
 struct cibloss_cluster {
 	struct cibrunning live;
 	struct cibrunning settled; /* empty before the first question */
+	bool is_assumed;	   /* `settled` is only a copy of `live` */
 	uint64_t deadline_ms;
 	const char *failure; /* why a simulation has failed, or nullptr */
 };
@@ -31,10 +32,20 @@ struct cibloss_causes {
 	} cause[CIBOBSTACLE_PICKS_MAX];
 };
 
+/* The copies that would be promoted. The caller frees the items. */
+struct cibloss_successors {
+	size_t count;
+	struct cibloss_successor {
+		char rsc[CIBSERVICES_ID_SIZE]; /* the primitive */
+		char node[CIBSERVICES_ID_SIZE];
+	} *item;
+};
+
 struct cibloss_question {
 	struct members nodes; /* they are lost together */
 	enum cibscore_copies copies;
-	struct cibloss_causes *causes; /* out, or nullptr: they take more simulations */
+	struct cibloss_causes *causes;	       /* out, or nullptr: they take more simulations */
+	struct cibloss_successors *successors; /* out, or nullptr; it must be empty */
 };
 
 /* It has no pointers, so it can be sent through a pipe. */
@@ -61,6 +72,12 @@ void cibloss_close(struct cibloss_cluster *l);
  * returns: as cibdrbd_mark_stale(). */
 uint64_t cibloss_ask_drbd(struct cibloss_cluster *l, uint32_t own_node_id);
 struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_question *q);
+/* Add the instances that are promoted only in `after`. */
+void cibloss_list_successors(const struct cibrunning *live, const struct cibrunning *after,
+			     struct cibloss_successors *all);
+/* Spare a simulation, if the caller knows that each enabled service runs. A question still makes it
+ * before it answers that a service would stay down. */
+void cibloss_assume_settled(struct cibloss_cluster *l);
 /* Fill l->settled, unless a question has done that. */
 void cibloss_settle(struct cibloss_cluster *l);
 /* Simulate transitions on a copy of the CIB, which the caller may have edited, until they no longer

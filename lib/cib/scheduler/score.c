@@ -38,16 +38,46 @@ bool cibscore_allow(const struct cibservices_cluster *c, const xmlNode *rsc)
 	return lacked;
 }
 
-bool cibscore_any_is_permanent(const char *path)
+/* in: pair, a score of this node. returns: the highest one of the other nodes, or -1. */
+static int cibscore_best_rival(const xmlNode *node, const xmlNode *pair)
+{
+	const char *id = cibvalue_after(cibxml_attribute(pair, "name"), "master-");
+	int best = -1;
+
+	for (CIBXML_EACH(other, node->parent, "node")) {
+		const char *score = cibxml_attribute(cibservices_score_in(other, id), "value");
+
+		if (other != node && score != nullptr && cibvalue_score(score) > best)
+			best = cibvalue_score(score);
+	}
+	return best;
+}
+
+/* A primary that has gone has the same score as its successor, until that score is taken away. */
+static void cibscore_add_kept(struct cibscore_kept *kept, const xmlNode *node, const xmlNode *pair)
+{
+	uint32_t node_id = (uint32_t)cibvalue_number(cibxml_id(node), 0);
+	int score = cibvalue_score(cibxml_attribute(pair, "value"));
+	int rival = cibscore_best_rival(node, pair);
+
+	if (score > 0 && score > rival)
+		(void)members_add(&kept->primaries, node_id);
+	else if (rival > 0 && (score == rival || score < 0))
+		(void)members_add(&kept->replaced, node_id);
+}
+
+struct cibscore_kept cibscore_read_kept(const char *path)
 {
 	xmlNode *cib = cibxml_read(path);
 	const xmlNode *nodes = cibxml_child(cibxml_child(cib, "configuration"), "nodes");
-	bool found = false;
+	struct cibscore_kept kept = {};
 
-	for (const xmlNode *n = nodes; n != nullptr && !found; n = cibxml_walk(nodes, n))
-		found = cibvalue_after(cibxml_attribute(n, "name"), "master-") != nullptr;
+	for (CIBXML_EACH(node, nodes, "node"))
+		for (const xmlNode *n = node; n != nullptr; n = cibxml_walk(node, n))
+			if (cibvalue_after(cibxml_attribute(n, "name"), "master-") != nullptr)
+				cibscore_add_kept(&kept, node, n);
 	cibxml_free(cib);
-	return found;
+	return kept;
 }
 
 bool cibscore_is_drbd(const struct cibservices_cluster *c, const xmlNode *rsc)
@@ -83,7 +113,7 @@ static bool cibscore_loses_data(const struct cibrunning *live, const struct cibs
 	       !cibrunning_is_member(cibservices_child_with(c->status, "node_state", "id", id));
 }
 
-static long long cibscore_copy_count(const struct cibservices_cluster *c, const xmlNode *rsc)
+long long cibscore_copy_count(const struct cibservices_cluster *c, const xmlNode *rsc)
 {
 	const xmlNode *top = cibservices_clone_of(rsc), *container = cibservices_container(top);
 	long long promoted = cibvalue_number(cibxml_attribute(container, "promoted-max"), 1);
@@ -93,8 +123,7 @@ static long long cibscore_copy_count(const struct cibservices_cluster *c, const 
 	return cibvalue_number(cibservices_meta(c, top, "clone-max"), c->node_count);
 }
 
-/* Does a copy get its score only when the promoted one is gone? */
-static bool cibscore_comes_late(const struct cibservices_cluster *c, const xmlNode *rsc)
+bool cibscore_comes_late(const struct cibservices_cluster *c, const xmlNode *rsc)
 {
 	const char *drbd_drops_score = cibxml_setting(
 		c->ids, rsc, "instance_attributes", "remove_master_score_if_peer_primary", nullptr);

@@ -4,6 +4,13 @@
 #define QARB_CIB_SCHEDULER_SCORE_H
 
 #include "cib/running.h"
+#include "model/node.h"
+
+/* What the scores in the configuration show, where PAF keeps them. */
+struct cibscore_kept {
+	struct members primaries;
+	struct members replaced; /* another node is the primary, and these are no good standbys */
+};
 
 /* Which copies of a promotable resource are good enough to take over. */
 enum cibscore_copies {
@@ -23,8 +30,12 @@ void cibscore_correct(const struct cibrunning *live, const struct cibservices_cl
 uint64_t cibscore_lag_ms(const struct cibrunning *live, const xmlNode *rsc);
 /* Let all nodes promote a primitive. returns: whether a member had no such score. */
 bool cibscore_allow(const struct cibservices_cluster *c, const xmlNode *rsc);
-/* Does the CIB in this file have a score in its configuration, where PAF keeps them? */
-bool cibscore_any_is_permanent(const char *path);
+/* in: path, of a saved CIB. */
+struct cibscore_kept cibscore_read_kept(const char *path);
+/* returns: how many instances of a primitive are to run. */
+long long cibscore_copy_count(const struct cibservices_cluster *c, const xmlNode *rsc);
+/* Does a copy get its score only when the promoted one is gone? */
+bool cibscore_comes_late(const struct cibservices_cluster *c, const xmlNode *rsc);
 bool cibscore_is_drbd(const struct cibservices_cluster *c, const xmlNode *rsc);
 /* A DRBD primary whose disk has failed or is being resynchronised works with the data of a peer.
  * in: primary, a node_state. returns: the node_state of the only such peer, or nullptr. */

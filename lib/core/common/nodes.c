@@ -59,14 +59,11 @@ bool node_votes_may_win(const struct arb *a, uint64_t votes)
 	return algorithm_admits(a->policy.algorithm, votes, node_votes_total(a));
 }
 
-/* With lms the device has one vote less than all nodes together, and with ffsplit it has one vote.
- */
 bool node_votes_are_quorum(const struct arb *a, uint64_t votes)
 {
-	uint64_t all = node_votes_total(a);
-	uint64_t quorum = a->policy.algorithm == ALGORITHM_LMS ? all : (all + 1) / 2 + 1;
+	uint32_t all = (uint32_t)node_votes_total(a);
 
-	return votes >= quorum;
+	return votes >= quorum_of_votes(all, algorithm_device_votes(a->policy.algorithm, all));
 }
 
 bool node_ring_suffices(const struct arb *a)

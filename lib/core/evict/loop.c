@@ -93,7 +93,7 @@ static bool may_leave(const struct arb *a)
 	if (s->acted || s->had_vote)
 		return false;
 	/* A script may start corosync after each boot. That node must not reboot forever. */
-	if (!a->warm)
+	if (!a->cold.warm)
 		return false;
 	/* Leave only if Pacemaker would fence this node after a clean split. */
 	return !node_serves(a) && gate_check_pacemaker(a, a->node_id) == EVICT_GATE_OPEN;

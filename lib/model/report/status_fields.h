@@ -111,7 +111,8 @@
 	X(MEMBER, 25, 11, bool, tenure) /* unused; it keeps its place in the message */ \
 	X(MEMBER, 26, 11, uint32_t, bound_to) /* unused; it keeps its place in the message */ \
 	X(MEMBER, 27, 11, bool, pledging) /* unused; it keeps its place in the message */ \
-	X(MEMBER, 30, 15, uint32_t, last_primary) /* see cold_note_primary(); 0: none */ \
+	X(MEMBER, 30, 15, uint32_t, last_primary) /* unused; it keeps its place in the message */ \
+	X(MEMBER, 31, 16, bool, outdated) /* another node is known to have served without it */ \
 	X(NESTED, 5, 5, struct view view, walk_view(l, &r->view)) \
 	X(FIELD, 28, 12, bool, alone, \
 	  "Whether this node votes because of qarbctl alone, and so needs no arbiter.") \
@@ -148,6 +149,14 @@
 	  "Why Pacemaker's configuration lets no node that hangs be evicted, as free text, or empty.") \
 	X(MEMBER, 24, 14, bool, fencing_leaves_running) /* see fences_first_leaves_running() */ \
 	X(TEXT, 25, 15, sbd_cure, IPCWIRE_TEXT_SIZE) /* see sbd_cover_is_lacking() */ \
+	X(MEMBER, 55, 16, uint64_t, strange_nodes) /* they use another arbiter; a bit for each of node[] */ \
+	X(MEMBER, 56, 16, uint64_t, yielding_nodes) /* those of them that have given up their vote */ \
+	X(MEMBER, 57, 16, bool, yields_vote) /* this node has done that */ \
+	X(MEMBER, 58, 16, bool, withholds_vote) /* for that reason, or because one of them votes */ \
+	X(TEXT, 45, 16, lost_card, NAME_SIZE) /* of a service address; empty: none is lost */ \
+	X(TEXT, 46, 16, lost_card_address, NAME_SIZE) \
+	X(MEMBER, 47, 16, uint32_t, link_kept_ms) /* this and the next: struct link_times */ \
+	X(MEMBER, 48, 16, uint32_t, link_return_ms) \
 	X(NESTED, 11, 5, struct arb_status arb, walk_arb(l, &r->arb)) \
 	X(NESTED, 12, 5, struct ipc_disk disk[ARBITERS_MAX], \
 	  walk_devices(l, r->disk, r->arb.arbiter_count))
@@ -312,6 +321,7 @@
 	X(MEMBER, 27, 10, bool, rejoined) /* it joined the ring after its last block was read */ \
 	X(MEMBER, 28, 10, bool, fenced) /* since its last hello; only with a qnetd */ \
 	X(MEMBER, 34, 15, uint64_t, unmet_since_ms) /* as in struct peer; 0: the daemons have met */ \
+	X(MEMBER, 35, 16, bool, would_wait) /* cold_start would deny it the vote alone */ \
 	X(MEMBER, 29, 10, uint64_t, evict_takeover_ms) /* what an eviction waits for; 0: unknown */ \
 	X(MEMBER, 30, 10, bool, no_successor) /* as in struct node_facts */ \
 	X(MEMBER, 31, 11, bool, older) /* unused; it keeps its place in the message */ \

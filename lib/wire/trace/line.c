@@ -120,6 +120,8 @@ static void walk_bridge(struct line_codec *l, struct bridge_facts *f)
 	f->sbd_covers = line_codec_option(l, " sbd_covers", f->sbd_covers);
 	f->fences_first = line_codec_option(l, " fences_first", f->fences_first);
 	f->running = line_codec_option(l, " running", f->running);
+	f->has_roles = line_codec_option(l, " has_roles", f->has_roles);
+	f->recorded_last = line_codec_option(l, " recorded_last", f->recorded_last);
 }
 
 /* The text of the report affects no decision, so it is not recorded. */

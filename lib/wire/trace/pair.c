@@ -55,6 +55,21 @@ static const char *const vote_names[] = {
 	[QNET_WAIT] = "wait", [QNET_NO_CHANGE] = "no_change",
 };
 
+static void walk_flags(struct line_codec *l, uint8_t *flags)
+{
+	static const struct {
+		const char *word;
+		enum hello_flag flag;
+	} rows[] = { { " last", HELLO_LAST },
+		     { " no_pacemaker", HELLO_NO_PACEMAKER },
+		     { " primary", HELLO_PRIMARY },
+		     { " would_wait", HELLO_WOULD_WAIT } };
+
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
+		if (line_codec_option(l, rows[i].word, (*flags & rows[i].flag) != 0))
+			*flags |= (uint8_t)rows[i].flag;
+}
+
 void tracepair_hello(struct line_codec *l, struct pair_hello *h)
 {
 	line_codec_u32(l, "node", &h->node_id);
@@ -79,6 +94,7 @@ void tracepair_hello(struct line_codec *l, struct pair_hello *h)
 	line_codec_bool(l, "asks", &h->asks);
 	h->sbd_covers = line_codec_option(l, " sbd_covers", h->sbd_covers);
 	h->lease_is_short = line_codec_option(l, " lease_is_short", h->lease_is_short);
+	walk_flags(l, &h->flags);
 }
 
 void tracepair_heard(struct line_codec *l, struct pair_heard *heard)
@@ -116,6 +132,10 @@ void tracepair_past(struct line_codec *l, struct pair_past *past)
 	if (line_codec_option(l, " sbd_agreed", past->sbd_pact == SBD_PACT_AGREED))
 		past->sbd_pact = SBD_PACT_AGREED;
 	walk_peer(l, &m->peer);
+	if (line_codec_option(l, " heir", m->peer.heir.until_ms != 0)) {
+		line_codec_u64(l, "until", &m->peer.heir.until_ms);
+		line_codec_hex(l, "life", &m->peer.heir.host_life);
+	}
 }
 
 void tracepair_votequorum(struct line_codec *l, struct pair_votequorum *v)

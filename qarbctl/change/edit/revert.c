@@ -76,6 +76,13 @@ static void revert_keys(struct revert *r)
 	for (uint32_t i = 0; i < r->after.items.count; i++)
 		if (config_find(&r->before.items, r->after.items.item[i].key) == nullptr)
 			revert_key(r, r->after.items.item[i].key);
+	for (uint32_t link = 0; link < CONFIG_LINKS_MAX; link++) {
+		const char *section = text_make(CONFIG_LINK "%u", link);
+
+		if (conf_has_section(&r->after, section) &&
+		    !conf_has_section(&r->before, section) && !conf_has_key_in(r->result, section))
+			conf_remove(r->result, section);
+	}
 }
 
 /* out: items.  returns: the number of lines with a key, or -1 if the syntax is wrong. */

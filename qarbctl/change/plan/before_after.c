@@ -8,6 +8,7 @@
 #include "model/kind.h"
 #include "qarbctl/change/plan/gains_and_costs.h"
 #include "qarbctl/change/plan/expected_times.h"
+#include "qarbctl/change/plan/unseen_uplink.h"
 #include "qarbctl/status/text.h"
 
 static void print_device(const struct job *job)
@@ -90,7 +91,7 @@ static void side_read(struct side *s, const struct node_file *file,
 	s->policy = file->device == NODE_QARB ? &file->config.policy : nullptr;
 	s->fence = *fence;
 	conf_begin(&s->conf, file->text);
-	s->outlook = (struct expected_times){};
+	s->outlook = (struct expected_times){ .links = file->cluster.links };
 	if (s->policy != nullptr)
 		s->outlook = expected_times_of_file(&s->conf.items, &file->config, &ignored);
 }
@@ -134,7 +135,8 @@ static const char *side_unreachable(const struct side *s)
 
 	if (s->policy == nullptr)
 		return "can win a split";
-	if (gateway == nullptr && s->policy->workload && s->file->config.heuristics.count == 0)
+	if (gateway == nullptr && unseen_uplink_cables_count(&s->file->config) &&
+	    unseen_uplink_reason() == nullptr)
 		return "loses, if it is unplugged";
 	if (gateway == nullptr)
 		return "can win a split";
@@ -203,8 +205,9 @@ static const char *side_old_data(const struct side *s)
 	if (implied || conf_has(&s->conf, "quorum.wait_for_all", "1") ||
 	    cold_start == COLD_START_ALL)
 		return "waits at boot for all nodes";
-	return cold_start == COLD_START_LAST ? "waits at boot for one that ran later"
-					     : "can start first";
+	if (s->policy == nullptr || !gains_and_costs_knows_last(s->policy, &s->fence))
+		return "can start first";
+	return "waits at boot for one that ran later";
 }
 
 /* A function returns nullptr if its row does not apply to that cluster. */

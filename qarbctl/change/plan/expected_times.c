@@ -13,6 +13,7 @@ struct expected_times expected_times_of_file(const struct config_items *items,
 	bool has_checks = c->heuristics.count != 0 && !c->policy.fitness_only_ranks;
 	struct expected_times o = {
 		.node_count = c->nodes.count,
+		.links = c->links,
 		.self_fences = c->watchdog[0] != 0 || c->policy.on_loss != SELF_NOTHING,
 		.removes_unfit = has_checks && acts_on_checks(&c->policy),
 		.patient = end_consensus_check_file(items, c, lacks),
@@ -32,6 +33,7 @@ struct expected_times expected_times_of_daemon(const struct ipc_status *s,
 	const struct policy *p = &s->arb.policy;
 	struct expected_times o = {
 		.node_count = s->node_count,
+		.links = { s->link_kept_ms, s->link_return_ms },
 		.self_fences = s->arb.evict.watchdog_ms != 0 || p->on_loss != SELF_NOTHING,
 		.removes_unfit = s->fitness.count != 0 && acts_on_checks(p),
 	};
@@ -68,10 +70,10 @@ struct times_tolerance expected_times_tolerance(const struct expected_times *o,
 						const struct policy *p)
 {
 	struct policy effective = expected_times_in_effect(o, p);
-	struct times_tolerance t = times_tolerance(&effective, o->self_fences);
+	struct times_tolerance t = times_tolerance(&effective, o->links, o->self_fences);
 
 	if (effective.end_consensus && (o->patient.paths == PATHS_SHARED || o->patient.no_pair))
-		t.link_cut_ms = times_one_path_cut_ms(p);
+		t.link_cut_ms = times_one_path_cut_ms(p, o->links);
 	/* A cut may fail a heuristic, such as gateway. The unfit node is then removed after more
 	 * than dead_ms. */
 	if (o->removes_unfit)

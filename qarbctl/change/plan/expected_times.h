@@ -9,8 +9,9 @@
 
 /* What counts in addition to the times. */
 struct expected_times {
-	uint32_t beat_ms_max;	/* slowest recent heartbeat of a live node, or 0 */
-	uint32_t node_count;	/* of the node list */
+	uint32_t beat_ms_max; /* slowest recent heartbeat of a live node, or 0 */
+	uint32_t node_count;  /* of the node list */
+	struct link_times links;
 	bool self_fences;	/* a watchdog or on_loss is set */
 	bool removes_unfit;	/* a node whose heuristics fail is stopped or evicted */
 	struct patient patient; /* what this node lacks for end_consensus */

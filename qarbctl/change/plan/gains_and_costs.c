@@ -4,6 +4,7 @@
 #include "cib/fencing/fences_first.h"
 #include "config/sbd_cover.h"
 #include "model/kind.h"
+#include "qarbctl/change/plan/unseen_uplink.h"
 #include "qarbctl/predict/times.h"
 #include "rules/cutoff.h"
 
@@ -129,6 +130,11 @@ static void print_eviction(const struct fences_first *fence)
 			   "services can run elsewhere.");
 }
 
+bool gains_and_costs_knows_last(const struct policy *p, const struct fences_first *fence)
+{
+	return p->cold_start != COLD_START_ANY && (policy_has_slots(p) || fence->has_roles);
+}
+
 static void print_gains(const struct job *job, const struct fences_first *fence)
 {
 	const struct policy *p = &job->after.config.policy;
@@ -141,7 +147,7 @@ static void print_gains(const struct job *job, const struct fences_first *fence)
 	    config_total_votes(&job->after.cluster) % 2 == 0)
 		(void)puts("gain: after a split into halves, the arbiter gives quorum to one of "
 			   "them.");
-	if (p->cold_start != COLD_START_ANY)
+	if (gains_and_costs_knows_last(p, fence))
 		(void)puts(
 			"gain: after the whole cluster was down, a node that was off longer does "
 			"not start alone.");
@@ -190,7 +196,11 @@ static void print_costs(const struct job *job, const struct fences_first *fence)
 	if (needs_state_of_a_machine(&job->after.config))
 		print_cost("witness-state",
 			   "a witness that has lost its state heals only with all nodes up");
-	if (p->cold_start != COLD_START_ANY)
+	if (gains_and_costs_knows_last(p, fence) && !policy_has_slots(p))
+		print_cost("newest-data",
+			   "if a node stays dead after a power cut of both, the other needs "
+			   "'qarbctl alone'. A witness or cold_start=any avoids that");
+	else if (gains_and_costs_knows_last(p, fence))
 		print_cost("newest-data",
 			   "a node that may have older data waits for the node that served");
 	else if (has_weights)
@@ -244,8 +254,18 @@ static void print_long_token(const struct node_file *file)
 	if (token_ms > usual_ms)
 		(void)printf(
 			"note: Corosync's token of %u ms makes every failover slow. To see what a\n"
-			"  shorter one gives, run afterwards: qarbctl timing --token=%u\n",
-			token_ms, usual_ms);
+			"  shorter one gives, run afterwards: qarbctl timing --tolerate=3\n",
+			token_ms);
+}
+
+static void print_unseen_uplink(const struct config *c)
+{
+	const char *reason = unseen_uplink_cables_count(c) ? unseen_uplink_reason() : nullptr;
+
+	if (reason != nullptr)
+		(void)printf("note: a node that no client reaches can win a split: %s.\n"
+			     "  To let a ping decide, run afterwards: qarbctl set gateway=auto\n",
+			     reason);
 }
 
 static void print_qnetd_wait(const struct policy *p)
@@ -288,7 +308,9 @@ void gains_and_costs_print_advice(const struct job *job)
 		return;
 	}
 	print_long_token(&job->after);
-	if (new->policy.cold_start == COLD_START_LAST)
+	if (job->before.device != NODE_QARB)
+		print_unseen_uplink(new);
+	if (new->policy.cold_start == COLD_START_LAST && policy_has_slots(&new->policy))
 		(void)puts("note: with shared data, a wait at boot gains nothing. Run afterwards: "
 			   "qarbctl set cold_start=any");
 	if (shortens_sbd(job))

@@ -4,6 +4,7 @@
 #ifndef QARBCTL_CHANGE_PLAN_GAINS_AND_COSTS_H
 #define QARBCTL_CHANGE_PLAN_GAINS_AND_COSTS_H
 
+#include "cib/fencing/fences_first.h"
 #include "qarbctl/change/tasks/job.h"
 #include "qarbctl/change/plan/expected_times.h"
 
@@ -17,6 +18,9 @@ struct gains_and_costs_failover gains_and_costs_failover(const struct node_file 
 
 /* How long a node that serves alone keeps quorum without its arbiter. sbd can shorten that. */
 uint32_t gains_and_costs_outage_ms(const struct policy *p);
+
+/* Whether cold_start bars a node with older data. With a qnetd, that needs promoted roles. */
+bool gains_and_costs_knows_last(const struct policy *p, const struct fences_first *fence);
 
 /* Both print only what the job brings that is new, such as qarb, a witness or evictions. */
 /* Print what every plan has: the costs that call for an action. */

@@ -15,6 +15,7 @@
 #include "qarbctl/change/tasks/maintenance.h"
 #include "qarbctl/change/plan/operation_timeouts.h"
 #include "qarbctl/change/tasks/park.h"
+#include "qarbctl/change/tasks/transition_delay.h"
 #include "qarbctl/change/steps/steps.h"
 #include "qarbctl/change/preflight/live_settings.h"
 #include "qarbctl/node/end_consensus.h"
@@ -126,6 +127,10 @@ static void plan_print_title(const struct change *change)
 		(void)puts("  - leave the settings in corosync.conf as they are");
 	else
 		(void)puts("  - change corosync.conf on these nodes, and reload it");
+	if (job->flags.adds_delay)
+		(void)puts("  - set Pacemaker's transition-delay to " TRANSITION_DELAY);
+	if (job->flags.drops_delay)
+		(void)puts("  - remove Pacemaker's transition-delay");
 	if (job->flags.maintenance)
 		(void)puts("  - keep Pacemaker in maintenance mode meanwhile");
 }

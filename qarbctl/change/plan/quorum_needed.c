@@ -19,7 +19,7 @@ static const char *quorum_needed_share(const struct node_file *f, uint32_t votes
 /* With ffsplit the device has one vote. */
 static void print_alternative(const struct node_file *new)
 {
-	uint32_t quorum = (config_total_votes(&new->cluster) + 1) / 2 + 1;
+	uint32_t quorum = quorum_of_votes(config_total_votes(&new->cluster), 1);
 
 	if (new->device == NODE_QARB && quorum < new->quorum)
 		(void)printf("note: with algorithm ffsplit, that would be %u without the arbiter, "

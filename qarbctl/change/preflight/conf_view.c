@@ -2,7 +2,6 @@
 #include "qarbctl/change/preflight/conf_view.h"
 
 #include <fnmatch.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "config/corosync_conf.h"
@@ -15,8 +14,8 @@ static void conf_view_add(struct config_items *items, const char *key, const cha
 		const char *pattern;
 		bool wanted;
 	} rules[] = {
-		{ CONF_VIEW_LINK "[0-9].knet_*", true },
-		{ CONF_VIEW_LINK "*", false },
+		{ CONFIG_LINK "[0-9].knet_*", true },
+		{ CONFIG_LINK "*", false },
 		{ "totem.config_version", false },
 		{ "quorum.cancel_wait_for_all", false },
 		{ "totem.*", true },
@@ -52,39 +51,14 @@ bool conf_view_ask(struct config_items *items)
 	return items->count != 0;
 }
 
-/* In cmap, the keys of a section interface have the number of its link. */
-static void add_link(struct config_items *items, const struct config_items *section)
-{
-	const char *number = config_find(section, "linknumber");
-
-	if (number == nullptr)
-		number = config_find(section, "ringnumber");
-	if (number == nullptr)
-		number = "0";
-	for (uint32_t i = 0; i < section->count; i++)
-		conf_view_add(items,
-			      text_make(CONF_VIEW_LINK "%lu.%s", strtoul(number, nullptr, 10),
-					section->item[i].key),
-			      section->item[i].value);
-}
-
 void conf_view_parse(const char *text, struct config_items *items)
 {
-	static struct config_items all, section;
-	struct corosync_conf_reader in = corosync_conf_begin(text, strlen(text), &all);
+	static struct config_items all;
+	char error[CONFIG_LINE_SIZE];
 
-	items->count = section.count = 0;
-	while (corosync_conf_next(&in)) {
-		const char *value = config_find(&all, in.path);
-
-		if (in.mark == '}' && strcmp(in.path, CONF_VIEW_LINK) == 0) {
-			add_link(items, &section);
-			section.count = 0;
-		} else if (value != nullptr && strcmp(in.prefix, CONF_VIEW_LINK) == 0) {
-			config_add(&section, in.path + strlen(CONF_VIEW_LINK), value);
-		} else if (value != nullptr) {
-			conf_view_add(items, in.path, value);
-		}
-	}
+	items->count = 0;
+	(void)corosync_conf_parse(text, strlen(text), &all, error, sizeof(error));
+	for (uint32_t i = 0; i < all.count; i++)
+		conf_view_add(items, all.item[i].key, all.item[i].value);
 	config_derive_node_ids(items);
 }

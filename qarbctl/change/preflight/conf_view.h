@@ -5,8 +5,6 @@
 
 #include "config/config.h"
 
-#define CONF_VIEW_LINK "totem.interface."
-
 /* Both leave out the keys that corosync writes itself. */
 /* out: items.  returns: whether this node's corosync has answered. */
 bool conf_view_ask(struct config_items *items);

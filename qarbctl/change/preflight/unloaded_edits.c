@@ -101,7 +101,7 @@ static const char *address_in_use(const char *host, uint32_t id, uint32_t link)
 
 static bool uses_sctp(const struct config_items *items, uint32_t link)
 {
-	const char *key = text_make(CONF_VIEW_LINK "%u.knet_transport", link);
+	const char *key = text_make(CONFIG_LINK "%u.knet_transport", link);
 
 	return strcmp(unloaded_edits_value(items, key), "sctp") == 0;
 }

@@ -13,6 +13,16 @@ static bool if_maintenance(const struct job *job)
 	return job->flags.maintenance;
 }
 
+static bool if_adds_delay(const struct job *job)
+{
+	return job->flags.adds_delay;
+}
+
+static bool if_drops_delay(const struct job *job)
+{
+	return job->flags.drops_delay;
+}
+
 static bool if_pause(const struct job *job)
 {
 	return job->flags.pause;
@@ -107,6 +117,22 @@ const struct change_step steps[] = {
 		.tasks = { { TASK_SAVE, ON_ALL_NODES } },
 		.undo_sentence = "Restore any other saved files",
 		.undo = { { TASK_RESTORE_KEYS, ON_ALL_NODES } },
+	},
+	{
+		.phase = PHASE_PREPARE,
+		.sentence = "Set Pacemaker's transition-delay",
+		.is_needed = if_adds_delay,
+		.tasks = { { TASK_ADD_DELAY, ON_ONE_NODE } },
+		.undo_sentence = "Remove Pacemaker's transition-delay",
+		.undo = { { TASK_DROP_DELAY, ON_ONE_NODE } },
+	},
+	{
+		.phase = PHASE_PREPARE,
+		.sentence = "Remove Pacemaker's transition-delay",
+		.is_needed = if_drops_delay,
+		.tasks = { { TASK_DROP_DELAY, ON_ONE_NODE } },
+		.undo_sentence = "Set Pacemaker's transition-delay",
+		.undo = { { TASK_ADD_DELAY, ON_ONE_NODE } },
 	},
 	{
 		.phase = PHASE_PREPARE,

@@ -180,6 +180,9 @@ bool task_save(const struct job *job)
 	if (!node_mark(NODE_SAVED_OLD_TAKEN, job->flags.old_taken) ||
 	    !node_mark(NODE_SAVED_NEW_TAKEN, job->flags.new_taken))
 		return false;
+	if (!node_mark(NODE_SAVED_ADDS_DELAY, job->flags.adds_delay) ||
+	    !node_mark(NODE_SAVED_DROPS_DELAY, job->flags.drops_delay))
+		return false;
 	if (!local_write(NODE_SAVED_NEW, job->after.text, 0600) ||
 	    !local_write(NODE_SAVED_OLD, job->before.text, 0600))
 		return false;

@@ -17,7 +17,8 @@ static const size_t flag_offsets[] = {
 	offsetof(struct job_flags, catch_up),	   offsetof(struct job_flags, dropped),
 	offsetof(struct job_flags, reverts),	   offsetof(struct job_flags, old_taken),
 	offsetof(struct job_flags, new_taken),	   offsetof(struct job_flags, voteless),
-	offsetof(struct job_flags, lacks_history),
+	offsetof(struct job_flags, lacks_history), offsetof(struct job_flags, adds_delay),
+	offsetof(struct job_flags, drops_delay),
 };
 
 static_assert(ARRAY_SIZE(flag_offsets) * sizeof(bool) == sizeof(struct job_flags),

@@ -16,6 +16,7 @@ struct job_flags {
 	bool reverts;	    /* it takes back another change */
 	bool voteless;	    /* corosync-qdevice returns while the qnetd gives no vote */
 	bool lacks_history; /* as in struct change_options */
+	bool adds_delay, drops_delay; /* likewise */
 	/* The arbiter of the old or the new file is a qnetd, and the device is qarbd. */
 	bool old_taken, new_taken;
 	/* While nodes are off. nodes_off.c decides that. */

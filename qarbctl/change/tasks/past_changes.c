@@ -52,6 +52,7 @@ struct past_changes_change past_changes_find(enum past_changes_kind kind)
 		.after = after[kind],
 		.before_taken_over = access(past_changes_path(kind, "before.taken"), F_OK) == 0,
 		.after_taken_over = access(past_changes_path(kind, "after.taken"), F_OK) == 0,
+		.added_delay = access(past_changes_path(kind, "added-delay"), F_OK) == 0,
 	};
 }
 
@@ -89,6 +90,7 @@ static bool past_changes_keep(enum past_changes_kind kind, const struct job *job
 	return past_changes_forget(kind) && LOCAL_RUN("mkdir", past_changes_directory(kind)) &&
 	       node_mark(past_changes_path(kind, "before.taken"), job->flags.old_taken) &&
 	       node_mark(past_changes_path(kind, "after.taken"), job->flags.new_taken) &&
+	       node_mark(past_changes_path(kind, "added-delay"), job->flags.adds_delay) &&
 	       local_write(past_changes_path(kind, "before.conf"), job->before.text, 0600) &&
 	       local_write(past_changes_path(kind, "after.conf"), job->after.text, 0600);
 }

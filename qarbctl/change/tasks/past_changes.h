@@ -16,6 +16,7 @@ enum past_changes_kind {
 struct past_changes_change {
 	const char *before, *after;
 	bool before_taken_over, after_taken_over; /* as in struct conf */
+	bool added_delay;			  /* it has set Pacemaker's transition-delay */
 };
 
 /* The texts are valid until the next call for this kind. */

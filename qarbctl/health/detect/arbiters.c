@@ -190,6 +190,8 @@ static void raise_cause(struct health *h, const struct health_node *n, uint32_t 
 	const struct ipc_disk *d = &h->s->disk[k];
 	struct problem_facts f = { .arbiters = 1U << k, .detail = detail_of(d) };
 
+	if (id == PROBLEM_QNETD_SILENT && status_is_unasked(h->s))
+		return;
 	if (id == PROBLEM_STORAGE_FAILS && (h->without_storage >> k & 1) != 0)
 		return; /* detect_arbiters() has raised it */
 	if (id == PROBLEM_STORAGE_FAILS)

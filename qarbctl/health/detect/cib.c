@@ -90,7 +90,7 @@ void detect_cib(struct health *h)
 
 	if (!health_may_check_cib(h))
 		return;
-	if (clock_now_ms() >= keep_until_ms) {
+	if (h->asked_ms >= keep_until_ms) {
 		renew_check(h, &check);
 		keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
 	}

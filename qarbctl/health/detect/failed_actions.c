@@ -13,6 +13,7 @@
 #define FAILURE_CONFIRMED                                                                          \
 	"(" FENCINGS ")[1][" CRM_MON_BY_HAND "] and "                                              \
 	"(" FENCINGS "[not(" CRM_MON_BY_HAND ")])[1][@status='failed']"
+#define IS_UNCLEAN "/*/nodes/node[@name=$node][@unclean='true']"
 #define NODES_OFFLINE "/*/nodes/node[@online='false'][@unclean='false']"
 /* detect_fence_devices() judges the fence devices. */
 #define INSTANCES                                                                                  \
@@ -112,6 +113,8 @@ static void check_fencings(struct health *h, xmlXPathContext *x)
 			h->node[i].note = "is being fenced";
 			PROBLEM_RAISE(h, FENCING_PENDING, .node = &h->node[i]);
 			verdict_count_leaving(h, slot_bit(i));
+		} else if (crm_mon_holds(x, crm_mon_root(x), IS_UNCLEAN)) {
+			health_note_unclean(h, i);
 		}
 	}
 }

@@ -9,6 +9,7 @@
 struct node_answer {
 	struct cibloss loss;
 	struct cibloss_causes causes;
+	struct cibloss_successors successors;
 };
 
 /* The answers for one CIB and one state of DRBD. `monitor` asks each second. */
@@ -52,37 +53,47 @@ static uint64_t ban_missing(const struct health *h, const struct cibservices_clu
 static void ask_about_each(struct cibloss_cluster *cluster, const struct members *nodes)
 {
 	for (uint32_t k = 0; k < nodes->count; k++) {
-		struct cibloss_question q = { .causes = &answers.node[k].causes };
+		struct node_answer *a = &answers.node[k];
+		struct cibloss_question q = { .causes = &a->causes, .successors = &a->successors };
 
+		free(a->successors.item);
+		a->successors = (struct cibloss_successors){};
 		(void)members_add(&q.nodes, nodes->node_id[k]);
-		answers.node[k].loss = cibloss_of(cluster, &q);
+		a->loss = cibloss_of(cluster, &q);
 	}
+}
+
+static void ask_scheduler(const struct health *h, struct cibloss_cluster *cluster,
+			  const struct members *nodes)
+{
+	if (h->services_checked && h->down_count == 0)
+		cibloss_assume_settled(cluster);
+	ask_about_each(cluster, nodes);
+	answers.failure = cluster->failure;
+	answers.asked = *nodes;
+	answers.until_ms = scheduler_keep_until_ms(cluster);
 }
 
 static void renew_answers(const struct health *h, const char *cib, const struct members *nodes)
 {
-	uint64_t digest = health_cib_digest() + ban_missing(h, nullptr);
-	uint64_t drbd_digest;
-	bool same_question = digest == answers.digest && members_same(nodes, &answers.asked) &&
-			     clock_now_ms() < answers.until_ms;
-	struct cibloss_cluster cluster;
+	uint64_t bans = ban_missing(h, nullptr), digest = health_cib_digest() + bans;
+	struct cibloss_cluster *shared = scheduler_cluster(cib), own;
+	uint64_t drbd_digest = cibloss_ask_drbd(shared, h->s->arb.node_id);
 
-	if (same_question && answers.drbd_digest == 0)
+	if (digest == answers.digest && drbd_digest == answers.drbd_digest &&
+	    members_same(nodes, &answers.asked) && clock_now_ms() < answers.until_ms)
 		return;
-	cibloss_open(&cluster, cib, SCHEDULER_LIMIT_MS);
-	drbd_digest = cibloss_ask_drbd(&cluster, h->s->arb.node_id);
-	if (same_question && drbd_digest == answers.drbd_digest) {
-		cibloss_close(&cluster);
-		return;
-	}
-	(void)ban_missing(h, &cluster.live.c);
-	ask_about_each(&cluster, nodes);
 	answers.digest = digest;
 	answers.drbd_digest = drbd_digest;
-	answers.failure = cluster.failure;
-	answers.asked = *nodes;
-	answers.until_ms = scheduler_keep_until_ms(&cluster);
-	cibloss_close(&cluster);
+	if (bans == 0) {
+		ask_scheduler(h, shared, nodes);
+		return;
+	}
+	cibloss_open(&own, cib, SCHEDULER_LIMIT_MS);
+	(void)cibloss_ask_drbd(&own, h->s->arb.node_id);
+	(void)ban_missing(h, &own.live.c);
+	ask_scheduler(h, &own, nodes);
+	cibloss_close(&own);
 }
 
 static void raise_loss(struct health *h, const struct health_node *n, const struct cibloss *loss,
@@ -154,9 +165,19 @@ static struct members nodes_in_question(const struct health *h)
 	return nodes;
 }
 
+/* returns: nullptr if the scheduler was not asked about this node, or has not answered. */
+static const struct cibloss_successors *successors_of(const struct health_node *n)
+{
+	for (uint32_t k = 0; k < answers.asked.count; k++)
+		if (answers.asked.node_id[k] == n->node_id && answers.node[k].loss.known)
+			return &answers.node[k].successors;
+	return nullptr;
+}
+
 static void check_cib(struct health *h, const char *cib, const struct members *nodes)
 {
 	uint64_t missing = ban_missing(h, nullptr);
+	const struct cibrunning *live;
 
 	/* The nodes seldom have news, so the scheduler works while they do. */
 	renew_answers(h, cib, nodes);
@@ -165,11 +186,15 @@ static void check_cib(struct health *h, const char *cib, const struct members *n
 		renew_answers(h, cib, nodes);
 	if (answers.failure != nullptr)
 		health_raise_unchecked(h, answers.failure);
-	detect_fence_devices(h, cib);
+	live = &scheduler_cluster(cib)->live;
+	detect_fence_devices(h, live);
 	for (uint32_t k = 0; k < nodes->count; k++)
 		FOR_EACH_SLOT (i, h->members)
 			if (h->node[i].node_id == nodes->node_id[k])
 				check_node(h, i, &answers.node[k]);
+	/* Time confirms a copy without any change of the CIB, so this part is not kept. */
+	FOR_EACH_SLOT (i, h->members)
+		detect_copies(h, live, &h->node[i], successors_of(&h->node[i]));
 }
 
 void detect_failover(struct health *h)

@@ -203,20 +203,15 @@ static void check_device(struct health *h, const struct cibservices_cluster *c, 
 	}
 }
 
-void detect_fence_devices(struct health *h, const char *text)
+void detect_fence_devices(struct health *h, const struct cibrunning *live)
 {
-	xmlNode *cib = cibxml_parse(text);
-	struct cibservices_cluster c;
-	const xmlNode *resources;
+	const struct cibservices_cluster *c = &live->c;
+	const xmlNode *resources = cibxml_child(c->configuration, "resources");
 
-	cibservices_open(&c, cib);
 	if (h->s->arb.evict.fencing_enabled)
 		FOR_EACH_SLOT (i, h->members)
-			check_node(h, &c, i);
-	resources = cibxml_child(c.configuration, "resources");
+			check_node(h, c, i);
 	for (const xmlNode *n = resources; n != nullptr; n = cibxml_walk(resources, n))
-		if (cibdevice_is(c.ids, n))
-			check_device(h, &c, n);
-	cibservices_close(&c);
-	cibxml_free(cib);
+		if (cibdevice_is(c->ids, n))
+			check_device(h, c, n);
 }

@@ -28,14 +28,30 @@ static bool blocks_recovery(const struct health *h, uint32_t i, const struct fai
 	return p->silent_ms >= h->s->arb.now_ms - min_u64(f->at_ms, h->s->arb.now_ms);
 }
 
+/* A cluster that switches fenced nodes off must not get one back by our advice. */
+static struct problem_facts facts_of(const struct health *h, uint32_t i)
+{
+	bool off = h->s->arb.policy.evict_action == FENCE_OFF;
+
+	return (struct problem_facts){ .node = &h->node[i], .value = off ? "--fence" : "--reboot" };
+}
+
+void health_note_unclean(struct health *h, uint32_t i)
+{
+	const struct problem_facts facts = facts_of(h, i);
+
+	for (struct problem **p = h->problems; p < h->problems + h->problem_count; p++)
+		if ((*p)->id == PROBLEM_FENCING_FAILED && (*p)->node == facts.node)
+			problem_replace(h, *p, PROBLEM_FENCING_FAILS, &facts);
+}
+
 /* The next fencing may fail too, so nothing is promised that needs it. The history does not name
  * the device, which may be that of the other nodes as well. */
 void health_raise_failed_fencing(struct health *h, uint32_t i, enum problem_id id)
 {
-	/* A cluster that switches fenced nodes off must not get one back by our advice. */
-	const char *option = h->s->arb.policy.evict_action == FENCE_OFF ? "--fence" : "--reboot";
+	const struct problem_facts facts = facts_of(h, i);
 
-	problem_raise(h, id, &(struct problem_facts){ .node = &h->node[i], .value = option });
+	problem_raise(h, id, &facts);
 	verdict_count_unchecked(h, h->members);
 	if ((h->members & slot_bit(i)) != 0) {
 		verdict_depends_on(h, slot_bit(i));

@@ -53,7 +53,7 @@ void detect_hung_controllers(struct health *h, const char *const names[NODES_MAX
 	/* corosync may be about to form a ring, and then delivers no ping. */
 	if (h->voters != h->members)
 		return;
-	if (clock_now_ms() >= keep_until_ms) {
+	if (h->asked_ms >= keep_until_ms) {
 		uint64_t asked = may_ask(h) ? h->members : 0;
 
 		/* This node's controller passes the other pings on. */

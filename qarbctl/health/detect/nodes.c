@@ -27,6 +27,7 @@ static const char *const notes[PROBLEM_COUNT + 1] = {
 	[PROBLEM_NODE_STANDBY] = "cannot run resources",
 	[PROBLEM_NODE_MAINTENANCE] = "cannot run resources",
 	[PROBLEM_NODE_UNHEALTHY] = "cannot run resources",
+	[PROBLEM_WOULD_WAIT] = "would not take over",
 	[PROBLEM_NONE] = "",
 };
 
@@ -139,6 +140,12 @@ static bool hands_over(const struct health *h, const struct health_node *n)
 	       n->peer->silent_ms < a->policy.dead_ms;
 }
 
+/* Of a larger cluster, the other nodes remain. */
+static bool would_not_take_over(const struct health *h, const struct peer_status *p)
+{
+	return p->would_wait && h->s->node_count == 2 && h->missing == 0;
+}
+
 static enum problem_id problem_of_member(const struct health *h, const struct health_node *n)
 {
 	const struct peer_status *p = n->peer;
@@ -151,6 +158,8 @@ static enum problem_id problem_of_member(const struct health *h, const struct he
 		return p->state == SLOT_RUNNING ? PROBLEM_NODE_SILENT : PROBLEM_QARBD_STOPPED;
 	if (n->vote == ANSWER_NO && !health_may_yield(h, n) && n->lost == 0)
 		return PROBLEM_NO_VOTE;
+	if (problem_of_unable(p->unable) == PROBLEM_NONE && would_not_take_over(h, p))
+		return PROBLEM_WOULD_WAIT;
 	return problem_of_unable(p->unable);
 }
 
@@ -192,9 +201,17 @@ static void raise_for_node(struct health *h, const struct health_node *n, enum p
 	else if (off && n->peer->unable == UNABLE_HALTED)
 		id = PROBLEM_NODE_DOWN;
 	problem_raise(h, id, &f);
+	if (id == PROBLEM_WOULD_WAIT)
+		verdict_count_without(h, slot_bit((uint8_t)(n - h->node)));
 }
 
-/* The advice for these two problems is a command on a node that runs. */
+/* These problems come from a slot, which cannot show a fencing. */
+static bool is_outdated_by_fencing(enum problem_id id)
+{
+	return id == PROBLEM_NODE_LEFT || id == PROBLEM_PEER_WITHOUT_COROSYNC ||
+	       id == PROBLEM_NODE_DOWN;
+}
+
 void health_note_fenced(struct health *h, struct health_node *n, uint64_t ago_ms)
 {
 	const struct problem_facts facts = { .node = n, .what = notes[PROBLEM_NODE_FENCED] };
@@ -202,8 +219,7 @@ void health_note_fenced(struct health *h, struct health_node *n, uint64_t ago_ms
 	if (n->peer->silent_ms == UINT64_MAX || n->peer->silent_ms < ago_ms)
 		return;
 	for (struct problem **p = h->problems; p < h->problems + h->problem_count; p++) {
-		if ((*p)->node != n ||
-		    ((*p)->id != PROBLEM_NODE_LEFT && (*p)->id != PROBLEM_PEER_WITHOUT_COROSYNC))
+		if ((*p)->node != n || !is_outdated_by_fencing((*p)->id))
 			continue;
 		n->note = facts.what;
 		problem_replace(h, *p, PROBLEM_NODE_FENCED, &facts);
@@ -239,9 +255,10 @@ static void raise_cold_start(struct health *h)
 		if (split && h->node[i].vote != ANSWER_NO)
 			return;
 	}
-	PROBLEM_RAISE(h, COLD_START, .nodes = h->missing,
-		      .what = text_make("this node has restarted, and cold_start waits for %s",
-					health_names(h, h->missing, false, "and")));
+	PROBLEM_RAISE(
+		h, COLD_START, .nodes = h->missing,
+		.what = text_make("this node may have older data, and cold_start waits for %s",
+				  health_names(h, h->missing, false, "and")));
 }
 
 /* A start of Pacemaker does nothing on a node that waits for the other members, so their advice
@@ -277,7 +294,7 @@ void detect_nodes(struct health *h)
 					      : "uses another arbiter";
 			id = member ? PROBLEM_NONE : PROBLEM_NODE_ABSENT;
 		}
-		if (id == PROBLEM_NO_VOTE && has_lost_to_missing(h))
+		if (id == PROBLEM_NO_VOTE && (has_lost_to_missing(h) || h->s->withholds_vote))
 			continue;
 		/* Without corosync this node knows nothing about the membership. */
 		if (id != PROBLEM_NONE && status_has_corosync(h->s))

@@ -7,6 +7,7 @@
 
 #include "client/peer.h"
 #include "qarbctl/health/health.h"
+#include "qarbctl/predict/times.h"
 #include "sys/child.h"
 
 enum { PAUSES_KEPT = 10, PAUSES_WAIT_MS = 1000, PAUSES_RECENT_MS = 7 * 86400 * 1000 };
@@ -68,7 +69,7 @@ void health_raise_pauses(struct health *h, const struct health_node *n, const ch
 {
 	h->node[n - h->node].pauses = text_make("%s", what);
 	PROBLEM_RAISE(h, PAUSES, .node = n, .what = what,
-		      .value = text_seconds(h->s->arb.policy.token_ms));
+		      .value = text_seconds(times_running_tolerance(h->s).node_pause_ms));
 }
 
 void detect_pauses(struct health *h)

@@ -28,19 +28,18 @@ static struct {
 static void renew_answer(const char *cib)
 {
 	uint64_t digest = health_cib_digest();
-	struct cibloss_cluster cluster;
+	struct cibloss_cluster *cluster;
 
 	if (digest == asked.digest && clock_now_ms() < asked.until_ms)
 		return;
 	free(answer.resource);
-	cibloss_open(&cluster, cib, SCHEDULER_LIMIT_MS);
-	answer = cibstopped_find(&cluster);
-	asked.has_status = cibservices_child_with(cluster.live.c.status, "node_state", "join",
+	cluster = scheduler_cluster(cib);
+	answer = cibstopped_find(cluster);
+	asked.has_status = cibservices_child_with(cluster->live.c.status, "node_state", "join",
 						  "member") != nullptr;
 	asked.digest = digest;
-	asked.failure = cluster.failure;
-	asked.until_ms = scheduler_keep_until_ms(&cluster);
-	cibloss_close(&cluster);
+	asked.failure = cluster->failure;
+	asked.until_ms = scheduler_keep_until_ms(cluster);
 }
 
 /* ---- what crm_mon shows ---- */

@@ -83,7 +83,7 @@ static void check_unit(struct health *h)
 	static uint64_t keep_until_ms;
 	static bool unwanted;
 
-	if (clock_now_ms() >= keep_until_ms) {
+	if (h->asked_ms >= keep_until_ms) {
 		unwanted = nothing_starts_qarbd();
 		keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
 	}

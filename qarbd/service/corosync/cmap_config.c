@@ -17,7 +17,7 @@
 /* The thread must soon be free again to end the wait for consensus. */
 enum { CMAP_CONFIG_HELD_BACK_US = 10000, CMAP_CONFIG_HELD_BACK_TRIES = 5 };
 
-static const char *const cmap_config_prefixes[] = { "quorum.", "nodelist.",
+static const char *const cmap_config_prefixes[] = { "quorum.", "nodelist.", CONFIG_LINK,
 						    "runtime.config.totem." };
 static const char *const cmap_config_keys[] = {
 	"totem.cluster_name",	     "totem.token",

@@ -20,6 +20,8 @@ enum {
 	POISON_SIZE = 4 + 4,
 	RENEWAL_MAGIC = 0x4e524151, /* "QARN" */
 	RENEWAL_SIZE = 4 + 4 + 1 + 8 + 8 + UUID_SIZE + 8,
+	NOTICE_MAGIC = 0x51524151, /* "QARQ" */
+	NOTICE_SIZE = 4 + 4 + 8 + 1,
 	PAIR_HELLO_MAGIC = 0x50524151, /* "QARP" */
 	PAIR_HELLO_SIZE_MAX = 128,
 };
@@ -32,6 +34,8 @@ static void (*cpg_messages_decree_take)(uint32_t node_id, const struct decree_no
 					void *user);
 static void (*cpg_messages_poison_take)(uint32_t node_id, uint32_t target_id, void *user);
 static renewal_taker *cpg_messages_renewal_take;
+static void (*cpg_messages_notice_take)(uint32_t node_id, const struct qnetd_notice *n, void *user);
+static void (*cpg_messages_group_take)(const struct members *listeners, void *user);
 static bool cpg_messages_has_peer; /* the group has members on several nodes */
 static bool cpg_messages_had_peer; /* a peer has joined since the last hello of a pair */
 
@@ -88,6 +92,9 @@ static void walk_pair(struct codec *l, struct pair_hello *h)
 	codec_bool(l, &h->asks);
 	codec_bool(l, &h->sbd_covers);
 	codec_bool(l, &h->lease_is_short);
+	/* The hello of release 1.1.0 ends here. */
+	if (!l->reading || !codec_done(l))
+		codec_raw(l, &h->flags, sizeof(h->flags));
 	l->failed |= magic != PAIR_HELLO_MAGIC;
 }
 
@@ -175,10 +182,40 @@ static bool read_renewal(uint32_t node_id, const void *message, size_t size)
 	return !l.failed;
 }
 
+/* A later release may append fields. */
+static void walk_notice(struct codec *l, struct qnetd_notice *n)
+{
+	uint32_t magic = NOTICE_MAGIC;
+
+	codec_u32(l, &magic);
+	codec_u32(l, &n->address_digest);
+	codec_u64(l, &n->file_time_s);
+	codec_bool(l, &n->yields);
+	l->failed |= magic != NOTICE_MAGIC;
+}
+
+/* returns: whether the message is the notice of a node with a qnetd. */
+static bool read_notice(uint32_t node_id, const void *message, size_t size)
+{
+	struct qnetd_notice notice = {};
+	struct codec l = codec_reader(message, size);
+
+	walk_notice(&l, &notice);
+	if (!l.failed && cpg_messages_notice_take != nullptr)
+		cpg_messages_notice_take(node_id, &notice, cpg_messages_user);
+	return !l.failed;
+}
+
 static void on_members(cpg_handle_t, const struct cpg_name *, const struct cpg_address *member,
 		       size_t count, const struct cpg_address *, size_t, const struct cpg_address *,
 		       size_t)
 {
+	struct members listeners = {};
+
+	for (size_t i = 0; i < count; i++)
+		(void)members_add(&listeners, member[i].nodeid);
+	if (cpg_messages_group_take != nullptr)
+		cpg_messages_group_take(&listeners, cpg_messages_user);
 	cpg_messages_has_peer = false;
 	for (size_t i = 1; i < count; i++)
 		cpg_messages_has_peer |= member[i].nodeid != member[0].nodeid;
@@ -192,7 +229,7 @@ static void on_message(cpg_handle_t, const struct cpg_name *, uint32_t node_id, 
 	struct codec l = codec_reader(message, size);
 
 	if (read_decree(node_id, message, size) || read_poison(node_id, message, size) ||
-	    read_renewal(node_id, message, size))
+	    read_renewal(node_id, message, size) || read_notice(node_id, message, size))
 		return;
 	memset(&r, 0, sizeof(r));
 	cpg_messages_walk(&l, &r);
@@ -222,6 +259,17 @@ void cpg_messages_take_renewals(renewal_taker *take)
 void cpg_messages_take_pair(void (*take)(const struct pair_heard *heard, void *user))
 {
 	cpg_messages_pair_take = take;
+}
+
+void cpg_messages_take_notices(void (*take)(uint32_t node_id, const struct qnetd_notice *n,
+					    void *user))
+{
+	cpg_messages_notice_take = take;
+}
+
+void cpg_messages_take_group(void (*take)(const struct members *listeners, void *user))
+{
+	cpg_messages_group_take = take;
 }
 
 bool cpg_messages_peer_listens(void)
@@ -284,6 +332,16 @@ enum rc cpg_messages_send_decree(const struct decree_notice *notice)
 	struct decree_notice copy = *notice;
 
 	walk_decree(&l, &copy);
+	return cpg_messages_mcast(&l);
+}
+
+enum rc cpg_messages_send_notice(const struct qnetd_notice *notice)
+{
+	uint8_t block[NOTICE_SIZE];
+	struct codec l = { .data = block, .size = sizeof(block) };
+	struct qnetd_notice copy = *notice;
+
+	walk_notice(&l, &copy);
 	return cpg_messages_mcast(&l);
 }
 

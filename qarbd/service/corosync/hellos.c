@@ -21,6 +21,7 @@ static void take_hello(const struct hello_record *r, void *user)
 			    r->hello.sequence == x->sent.hello.sequence;
 		return;
 	}
+	strangers_take_hello(&x->strangers, r->hello.node_id, r->hello.sequence != HELLO_CUT_OFF);
 	if (r->hello.sequence != HELLO_CUT_OFF)
 		atomic_store(&x->m->diskio[r->arbiter_index].named,
 			     blkdev_short_uuid(r->hello.uuid));
@@ -35,6 +36,7 @@ static void take_decree(uint32_t node_id, const struct decree_notice *n, void *u
 
 	if (node_id == x->config->own_node_id) {
 		x->echoed_notice_ms = n->stamp_ms;
+		strangers_take_echo(&x->strangers);
 	} else if (!ring_none(&n->ring)) {
 		LATEST_PUT(&x->m->decree_heard, &n->ring);
 		shm_wake(x->m, PROC_DECIDER);
@@ -45,10 +47,27 @@ static void take_pair_hello(const struct pair_heard *heard, void *user)
 {
 	struct exchange *x = user;
 
+	if (heard->hello.node_id != x->config->own_node_id)
+		strangers_take_pair_hello(&x->strangers, heard->hello.node_id);
 	if (policy_has_slots(&x->config->policy))
 		return;
 	queue_put(&x->m->pair_hellos.queue, heard, sizeof(*heard));
 	shm_wake(x->m, PROC_DECIDER);
+}
+
+static void take_notice(uint32_t node_id, const struct qnetd_notice *n, void *user)
+{
+	struct exchange *x = user;
+
+	if (node_id != x->config->own_node_id)
+		strangers_take_notice(&x->strangers, node_id, n);
+}
+
+static void take_group(const struct members *listeners, void *user)
+{
+	struct exchange *x = user;
+
+	strangers_take_group(&x->strangers, listeners);
 }
 
 static void take_poison(uint32_t node_id, uint32_t target_id, void *user)
@@ -107,6 +126,9 @@ void hellos_init(struct exchange *x, struct shm *m, const struct config *config)
 {
 	*x = (struct exchange){ .m = m, .config = config };
 	x->renew = (struct renew){ .m = m, .config = config, .dir = STATE_DIR };
+	strangers_init(&x->strangers, m, config, STATE_DIR);
+	cpg_messages_take_notices(take_notice);
+	cpg_messages_take_group(take_group);
 	cpg_messages_take_renewals(take_renewal);
 	cpg_messages_take_decrees(take_decree);
 	cpg_messages_take_poison(take_poison);
@@ -135,6 +157,23 @@ uint64_t hellos_send_decree(struct exchange *x, bool wants_echo)
 		x->joined = false;
 	}
 	return x->notice_due_ms;
+}
+
+uint64_t hellos_send_notice(struct exchange *x)
+{
+	const struct qnetd_notice notice = strangers_own_notice(&x->strangers);
+	enum rc rc;
+
+	if (!x->joined || !x->strangers.owes_notice || !x->strangers.known.is_configured ||
+	    policy_has_slots(&x->config->policy))
+		return UINT64_MAX;
+	rc = cpg_messages_send_notice(&notice);
+	if (rc == RC_GONE) {
+		cpg_messages_close();
+		x->joined = false;
+	}
+	x->strangers.owes_notice = rc != RC_OK;
+	return rc == RC_AGAIN ? clock_now_ms() + EXCHANGE_NOTICE_MS : UINT64_MAX;
 }
 
 uint64_t hellos_renew(struct exchange *x)

@@ -74,6 +74,7 @@ static bool cluster_log_lines(const struct config_problems *p, uint32_t *logged,
 
 static void cluster_put_config(struct cluster *c)
 {
+	strangers_configure(&c->exchange.strangers, &c->next, "/etc/corosync/corosync.conf");
 	LATEST_PUT(&c->m->config, &c->next);
 	c->now = c->next;
 	shm_wake(c->m, PROC_SUPERVISOR);
@@ -523,7 +524,7 @@ static void cluster_round(struct cluster *c)
 {
 	struct pollfd p[3];
 	uint64_t until_ms;
-	bool changed = false;
+	bool changed = false, has_suspects;
 
 	cluster_connect(c);
 	if (cmap_pair_follow(&c->cmap_pair, c->m) && c->map)
@@ -537,7 +538,9 @@ static void cluster_round(struct cluster *c)
 		cluster_check_paths(c);
 	hellos_send(&c->exchange);
 	disk_uuid_follow(&c->disk_uuid, c->m, &c->now);
-	until_ms = hellos_send_decree(&c->exchange, cluster_must_correct_votes(c));
+	has_suspects = strangers_watch(&c->exchange.strangers);
+	until_ms = hellos_send_decree(&c->exchange, has_suspects || cluster_must_correct_votes(c));
+	until_ms = min_u64(until_ms, hellos_send_notice(&c->exchange));
 	until_ms = min_u64(until_ms, hellos_renew(&c->exchange));
 	until_ms = min_u64(until_ms, cluster_watch_totem(c));
 	if (!c->map || !c->exchange.joined)

@@ -83,12 +83,31 @@ static void fill_arbiter(const struct shm *m, struct ipc_disk *d, const struct a
 	memcpy(d->uuid, disk.facts.uuid, UUID_SIZE);
 }
 
+/* The decider does not know that the voter withholds its answer. */
+static void fill_strangers(const struct shm *m, struct ipc_status *s)
+{
+	struct shm_strangers known = {};
+
+	(void)LATEST_GET(&m->strangers, &known);
+	for (uint32_t i = 0; i < s->node_count; i++) {
+		if (members_contain(&known.differing, s->node[i].node_id))
+			s->strange_nodes |= slot_bit(i);
+		if (members_contain(&known.yielding, s->node[i].node_id))
+			s->yielding_nodes |= slot_bit(i);
+	}
+	s->yields_vote = known.yields;
+	s->withholds_vote = atomic_load(&m->withholds_vote) && !s->arb.alone;
+	if (s->withholds_vote)
+		s->arb.publication.answer = ANSWER_NO;
+}
+
 void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct config *config)
 {
 	struct voter_report voter;
 	struct shm_trouble watchdog;
 	struct fences_first fence = { .reason = "the saved CIB has not been read yet" };
 	struct sbd_times sbd;
+	struct shm_lost_card card = {};
 
 	(void)LATEST_GET(&m->fences_first_reason, &fence);
 	s->fences_first = fence.fences_first;
@@ -116,6 +135,11 @@ void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct con
 	s->evict_is_set = config->evict_is_set;
 	ipc_hang_status(m, &s->arb.evict);
 	fill_fitness(m, s);
+	(void)LATEST_GET(&m->lost_card, &card);
+	memcpy(s->lost_card, card.name, sizeof(s->lost_card));
+	memcpy(s->lost_card_address, card.address, sizeof(s->lost_card_address));
+	s->link_kept_ms = config->links.kept_ms;
+	s->link_return_ms = config->links.return_ms;
 	s->device_votes = config->device_votes;
 	s->node_count = config->nodes.count;
 	for (uint32_t i = 0; i < config->nodes.count; i++) {
@@ -123,6 +147,7 @@ void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct con
 		s->node[i].votes = config->nodes.votes[i];
 		memcpy(s->node[i].name, config->node_name[i], NAME_SIZE);
 	}
+	fill_strangers(m, s);
 	for (uint32_t i = 0; i < s->arb.arbiter_count && i < config->policy.arbiter_count; i++)
 		fill_arbiter(m, &s->disk[i], &config->arbiter[i], i);
 }

@@ -44,6 +44,15 @@ lab_loop()
 	LAB_LOOP=$loop
 }
 
+# Make an empty ext4, and write its device to disk/NAME.dev: lab_filesystem NAME IMAGE-NAME MEGABYTES
+lab_filesystem()
+{
+	truncate -s "$3M" "$LAB_RAM/$2.img"
+	mke2fs -q -t ext4 -E lazy_itable_init=0 "$LAB_RAM/$2.img" || lab_fail "no filesystem for $1"
+	lab_loop "$LAB_RAM/$2.img"
+	echo "$LAB_LOOP" >"$LAB_DIR/disk/$1.dev"
+}
+
 lab_disk_create()
 {
 	local d

@@ -120,8 +120,12 @@ lab_boot_machine()
 	mkdir -p "$dir/log" "$LAB_RAM/$node"/{etc,etc.work,varlib,varlib.work}
 	rm -f "$dir/pid"
 	id=$(lab_id_of "$node")
-	QARB_LAB=$LAB_ID setsid unshare --mount --net --uts --ipc --pid --fork --kill-child -- \
-		"$LAB_HOME/node-boot" "$LAB_DIR" "$node" "$LAB_BIN" >>"$dir/boot.log" 2>&1 </dev/null &
+	if lab_boots_systemd "$node"; then
+		lab_systemd_spawn "$node" >>"$dir/boot.log" 2>&1 </dev/null 9>&- &
+	else
+		QARB_LAB=$LAB_ID setsid unshare --mount --net --uts --ipc --pid --fork --kill-child -- \
+			"$LAB_HOME/node-boot" "$LAB_DIR" "$node" "$LAB_BIN" >>"$dir/boot.log" 2>&1 </dev/null &
+	fi
 	echo $! >>"$LAB_DIR/pids"
 	disown $!
 	lab_wait 10 test -s "$dir/pid" || lab_fail "$node did not boot: $(tail -n 1 "$dir/boot.log")"
@@ -162,10 +166,11 @@ lab_boot_machine()
 	witness*) lab_witness_mount "$node" ;;
 	*)
 		lab_disks_attach "$node"
-		[[ $LAB_SAMPLER == no ]] || lab_sampler_start "$node"
+		[[ $LAB_SAMPLER == no ]] || lab_boots_systemd "$node" || lab_sampler_start "$node"
 		;;
 	esac
 	[[ ! -x $LAB_DIR/rc.local ]] || lab_in "$node" /run/lab/rc.local
+	! lab_boots_systemd "$node" || lab_systemd_release "$node"
 	lab_stamp "$node" power on
 }
 
@@ -184,10 +189,18 @@ lab_power_off()
 	lab_has_power "$node" || return 0
 	lab_stamp "$node" power off
 	lab_switch ip link set "p$id" down || :
-	[[ $node != witness* ]] || lab_witness_crash "$node"
+	lab_lose_unflushed "$node"
 	lab_kill_node "$node"
 	lab_switch ip link del "p$id" 2>/dev/null || :
 	lab_mgmt ip link del "m$id" 2>/dev/null || :
+}
+
+lab_lose_unflushed()
+{
+	case $1 in
+	witness*) lab_witness_crash "$1" ;;
+	node*) lab_systemd_crash "$1" ;;
+	esac
 }
 
 # Several nodes lose power at the same moment.
@@ -204,7 +217,7 @@ lab_power_off_all()
 	done
 	lab_switch ip -batch - <<<"$cables"
 	for n in "$@"; do
-		[[ $n != witness* ]] || lab_witness_crash "$n"
+		lab_lose_unflushed "$n"
 	done
 	kill -KILL "${pids[@]}" 2>/dev/null || :
 	for n in "$@"; do

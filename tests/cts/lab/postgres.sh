@@ -5,7 +5,6 @@
 # and a client that records each acknowledged commit. The packages are the group "database" of
 # tests/tools/deps/packages.
 
-LAB_PG_DATA=/var/lib/postgresql/data
 LAB_PG_ADDRESS=10.77.0.50
 
 # Find the programs of the newest PostgreSQL. Call this in scenario_prepare.
@@ -16,12 +15,10 @@ lab_pg_find()
 		lab_fail "PostgreSQL or PAF is not installed: run tests/tools/deps/deps.sh database"
 }
 
-# Run a shell command as the user postgres: lab_pg_run NODE COMMAND
-lab_pg_run()
+# lab_pg NODE ARGUMENT...: see lab-postgres.
+lab_pg()
 {
-	lab_in "$1" setpriv --reuid=postgres --regid=postgres --init-groups \
-		env "PATH=$LAB_PG_BIN:$PATH" "PGDATA=$LAB_PG_DATA" LC_ALL=C sh -e -c "cd /; $2" \
-		>>"$LAB_DIR/log/postgres.log" 2>&1 ||
+	lab_in "$1" "$LAB_HOME/lab-postgres" "${@:2}" >>"$LAB_DIR/log/postgres.log" 2>&1 ||
 		lab_fail "PostgreSQL on $1: $(tail -n 1 "$LAB_DIR/log/postgres.log")"
 }
 
@@ -30,41 +27,22 @@ lab_pg_query() { lab_in "$1" "$LAB_PG_BIN/psql" -X -U postgres -h /run/postgresq
 
 lab_pg_streams() { [[ $(lab_pg_query "$1" 'select state from pg_stat_replication') == streaming ]]; }
 
-# Write the settings that differ between the nodes: lab_pg_prepare NODE OTHER
-lab_pg_prepare()
-{
-	lab_in "$1" install -d -o postgres -g postgres /run/postgresql /var/lib/postgresql
-	lab_in "$1" tee /var/lib/postgresql/node.conf >/dev/null <<-END
-		cluster_name = '$1'
-		primary_conninfo = 'host=$(lab_addr "$2") application_name=$1 connect_timeout=2'
-	END
-}
+# A node replicates from this address when it is a standby: lab_pg_follow NODE ADDRESS
+lab_pg_follow() { lab_pg "$1" configure "host=$2 connect_timeout=2" 'shared_buffers = 8MB'; }
 
 # Make a database with a standby, and stop both. PAF promotes the one that was primary:
 # lab_pg_create PRIMARY STANDBY
 lab_pg_create()
 {
 	local primary=$1 standby=$2
-	lab_pg_prepare "$primary" "$standby"
-	lab_pg_prepare "$standby" "$primary"
-	lab_pg_run "$primary" 'initdb --no-sync --auth=trust --wal-segsize=1'
-	lab_in "$primary" tee -a "$LAB_PG_DATA/postgresql.conf" >/dev/null <<-END
-		listen_addresses = '*'
-		shared_buffers = 8MB
-		wal_keep_size = 32MB
-		include '../node.conf'
-	END
-	lab_in "$primary" tee -a "$LAB_PG_DATA/pg_hba.conf" >/dev/null <<-END
-		host all all 10.77.0.0/24 trust
-		host replication all 10.77.0.0/24 trust
-	END
-	lab_pg_run "$primary" "pg_ctl -w -l /dev/null start; psql -c 'create table t (n bigint primary key)'"
-	lab_pg_run "$standby" "pg_basebackup --no-sync -c fast -h $(lab_addr "$primary") -D $LAB_PG_DATA
-		touch $LAB_PG_DATA/standby.signal
-		pg_ctl -w -l /dev/null start"
+	lab_pg_follow "$primary" "$(lab_addr "$standby")"
+	lab_pg_follow "$standby" "$(lab_addr "$primary")"
+	lab_pg "$primary" create
+	lab_pg "$primary" run 'pg_ctl -w -l /dev/null start'
+	lab_pg "$standby" copy "$(lab_addr "$primary")"
 	lab_require 30 "$standby replicates" lab_pg_streams "$primary"
-	lab_pg_run "$primary" 'pg_ctl -w stop'
-	lab_pg_run "$standby" 'pg_ctl -w stop'
+	lab_pg "$primary" run 'pg_ctl -w stop'
+	lab_pg "$standby" run 'pg_ctl -w stop'
 }
 
 # Give the database to Pacemaker: the template with this cluster's address and programs.

@@ -365,7 +365,7 @@ class Admin:
         return False
 
     def boot(self, node: int) -> None:
-        self.c.lab("lab_power_on", node)
+        self.world.boot(node)
         wait(START_SECONDS, lambda: self.c.run(self.desk, "ssh", "-oConnectTimeout=8", f"node{node}", "true")[0] == 0)
 
     def boot_type_and_start(self, health: Health) -> bool:
@@ -392,7 +392,7 @@ class Admin:
         named = re.search(r"no valid slot for these nodes: ([\d, ]+)", self.c.run(self.desk, "qarbctl", "status")[1])
         nodes = [int(number) for number in re.findall(r"\d+", named[1])] if named else []
         for node in nodes:
-            self.c.lab("lab_power_on", node)
+            self.world.boot(node)
             self.c.run(node, "systemctl", "start", "qarbd")
         return bool(nodes)
 

@@ -19,6 +19,7 @@ PATH = "/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin"
 CLIENTS, SECOND = 77, 78  # the networks 10.77.0.0 and 10.78.0.0
 BRIDGE = 0  # stands for the client and the router in the first network, and for the fence devices in the second
 TIMED_OUT = 124
+START_SECONDS = 180  # for each step of a start, on a machine that may be very busy
 ARBITER_IDS = {"qnetd": 99, "witness": 98, "witness2": 97, "witness3": 96, "bucket": 95}
 
 Machine = Union[int, str]  # the number of a node, or the name of another machine
@@ -61,7 +62,8 @@ def wait(seconds: float, condition: Callable[[], object], step: float = 0.25) ->
 
 
 class Cluster:
-    """With `control`, corosync-qnetd stands for the first arbiter, and the others do not exist."""
+    """`programs` is the DESTDIR of qarb's installation.
+    With `control`, qarb is not installed, corosync-qnetd stands for the first arbiter, and the others do not exist."""
 
     def __init__(self, story: Story, programs: Path, control: bool) -> None:
         self.story, self.programs, self.control = story, programs, control
@@ -80,7 +82,7 @@ class Cluster:
         self.arbiter_names = [story.arbiter_name(k) for k in range(len(self.arbiters))]
         self.dir = Path("/nonexistent")
         self.env = {"PATH": PATH, "LC_ALL": "C", "LAB_BUILD": str(BUILD), "TMPDIR": os.environ.get("TMPDIR", "/tmp"),
-                    "QARB_SBINDIR": str(programs / "release"), "LAB_WITNESS": str(programs / "witness/qarb-witness")}
+                    "QARB_SBINDIR": str(programs / "usr/sbin")}
         self.holder = subprocess.Popen([str(LAB / "scenario"), str(HERE / "lab.sh"), os.devnull, *self.settings()],
                                        env=self.env, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                                        stderr=subprocess.PIPE, text=True, start_new_session=True)
@@ -88,6 +90,10 @@ class Cluster:
     def settings(self) -> list[str]:
         story = self.story
         words = [f"LAB_NODES={story.count}"]
+        if not self.control:
+            words.append(f"LAB_INSTALLED={self.programs}")
+        if story.unflushed:
+            words.append("LAB_UNFLUSHED=lost")
         if self.lab_kinds:
             words.append(f"LAB_ARBITERS={','.join(self.lab_kinds)}")
             if story.has("arbiter-off") or story.has("arbiter-path") or story.iscsi or story.sbd_disk:
@@ -179,7 +185,21 @@ class Cluster:
         return Path(f"/proc/{self.pid(machine)}/root{path}")
 
     def runs(self, node: int, unit: str) -> bool:
-        return self.path(node, f"/run/units/{unit}").exists()
+        """Also while the unit starts or stops. systemd keeps this link, and a `systemctl` would cost too much."""
+        return self.path(node, f"/run/systemd/units/invocation:{unit}.service").is_symlink()
+
+    def is_booting(self, node: int) -> bool:
+        """The node has power, but takes no order from `systemctl` yet."""
+        return bool(self.pid(node)) and not self.runs(node, "systemd-journald")
+
+    def await_boot(self, node: int) -> None:
+        if not wait(START_SECONDS, lambda: not self.is_booting(node), 0.1):
+            raise Broken(f"systemd does not start on node{node}")
+
+    def start_corosync(self, node: int) -> tuple[int, str]:
+        """Like pcs and crmsh, it also starts the unit corosync-qdevice if corosync.conf has a qnetd."""
+        return self.run(node, "sh", "-c", "systemctl start corosync "
+                        "$(grep -q 'model: *net' /etc/corosync/corosync.conf && echo corosync-qdevice)")
 
     def holder_of(self, network: int) -> str:
         return (self.dir / "state" / ("switch" if network == CLIENTS else "mgmt")).read_text().strip()

@@ -27,7 +27,7 @@ TYPED = {
 def exists(programs: Path, event: Event) -> bool:
     """Does the help of this release know the commands of the event, and their options?"""
     for command, *words in map(str.split, TYPED[event.kind]):
-        done = subprocess.run([programs / "release/qarbctl", command, "--help"], capture_output=True, text=True,
+        done = subprocess.run([programs / "usr/sbin/qarbctl", command, "--help"], capture_output=True, text=True,
                               check=False)
         if done.returncode != 0 or any(word.startswith("--") and word not in done.stdout for word in words):
             return False

@@ -13,11 +13,11 @@ from story import Story
 SOURCES = ("tests/cts/outcomes/**/*", "tests/cts/lab/**/*", "crm-snippets/templates/database.xml")
 # Those of the sources that have no part in a control. So a new file counts until it is listed here.
 UNUSED = ("README.md", "*.pyc", "kept/*", "test-*", "costs", "expected", "run", "admin.py", "judges.py", "tags.py",
-          "quorums.py", "totals.py", "lab/*-round.sh", "lab/bench*", "lab/scenes*", "lab/shim_*", "lab/ahead.sh",
-          "lab/evict.sh", "lab/fitness.sh", "lab/hang.sh", "lab/releases.sh", "lab/rest.sh", "lab/rounds.sh",
-          "lab/votequorum.sh")
+          "quorums.py", "starts.py", "totals.py", "lab/*-round.sh", "lab/bench*", "lab/scenes*", "lab/shim_*",
+          "lab/ahead.sh", "lab/evict.sh", "lab/fitness.sh", "lab/hang.sh", "lab/releases.sh", "lab/rest.sh",
+          "lab/rounds.sh", "lab/votequorum.sh")
 PACKAGES = ("corosync", "corosync-qdevice", "corosync-qnetd", "libknet1*", "libqb1*", "pacemaker", "postgresql-[0-9]*",
-            "fence-agents", "resource-agents", "resource-agents-paf", "sbd")
+            "fence-agents", "resource-agents", "resource-agents-paf", "sbd", "systemd")
 
 
 def control_of(told: Story) -> Story:

@@ -2,6 +2,7 @@
 """Makes the cluster of a story, as its administrator would: corosync, Pacemaker, PostgreSQL, and a quorum device."""
 from __future__ import annotations
 
+import hashlib
 import re
 import shutil
 import subprocess
@@ -12,12 +13,12 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from client import ADDRESS, POSTGRES_PORT, Users
-from cluster import BUILD, CLIENTS, HERE, SECOND, TOP, Broken, Cluster, Machine, hosts_among, id_of, wait
+from cluster import (BUILD, CLIENTS, HERE, LAB, SECOND, START_SECONDS, TOP, Broken, Cluster, Machine, hosts_among,
+                     id_of, wait)
 from story import PROPERTIES
 
 DATA = "/var/lib/postgresql/data"
 BOOT_SECONDS = 30  # from the fencing of a node to the start of its corosync, if that starts at boot
-START_SECONDS = 180  # for each step of the start, on a machine that may be very busy
 CLOSED_PORT = 1  # where a broken replica looks for its primary
 PG_CTL_STOPPED = 3  # an exit code of `pg_ctl status`
 WITNESS_STATE = "/var/lib/qarb-witness"
@@ -27,20 +28,21 @@ HEURISTIC_COMMANDS = {
     "slow-ping": f"/usr/bin/ping -q -c 6 -w 6 {ROUTER}",
     "primary": f'/bin/sh -c "ip -o address | grep -qw {ADDRESS}"',
 }
-PROGRAMS = ("qarbd", "qarbctl", "qarb-check", "qarb-crm", "qarb-fence-bridge")
-STANDIN = "corosync-qdevice.service"
-DROPIN = f"{STANDIN}.d/qarbd.conf"
-AS_POSTGRES = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups")
-POSTGRES_SETTINGS = """
-listen_addresses = '*'
-shared_buffers = 4MB
-fsync = off
-autovacuum = off
-wal_keep_size = 32MB
-wal_retrieve_retry_interval = 1s
-log_min_messages = fatal
-include '../node.conf'
+UNITS = "/etc/systemd/system"
+# Corosync computes for a second when it starts. At its real-time priority, a few nodes that start would stall all
+# other nodes of this machine. So corosync.conf denies it that priority, and it gets it afterwards.
+REALTIME = "[Service]\nExecStartPost=chrt --all-tasks --rr --pid 99 $MAINPID\n"
+LATE_TIME = """[Unit]
+Before=time-sync.target
+Wants=time-sync.target
+[Service]
+Type=oneshot
+ExecStart=sleep {seconds}
+[Install]
+WantedBy=multi-user.target
 """
+POSTGRES_SETTINGS = ("shared_buffers = 4MB", "autovacuum = off", "wal_retrieve_retry_interval = 1s",
+                     "log_min_messages = fatal")
 UNTIL_ALL_HAVE_JOINED = {"startup-fencing": "false", "stop-all-resources": "true"}
 # sbd gets no watchdog device. It ends its own machine with reboot(2), and the machine is a pid namespace.
 SBD_SETTINGS = """
@@ -81,12 +83,10 @@ def postgres_programs() -> Path:
 
 def empty_database(c: Cluster) -> bytes:
     """The archive of a database that was stopped cleanly. It is made only once."""
-    programs = postgres_programs()
-    archive = BUILD / f"outcomes-postgresql-{programs.parent.name}.tar"
+    recipe = hashlib.sha256((LAB / "lab-postgres").read_bytes()).hexdigest()[:12]
+    archive = BUILD / f"outcomes-postgresql-{postgres_programs().parent.name}-{recipe}.tar"
     if not archive.exists():
-        c.must(1, *AS_POSTGRES, "sh", "-ec", f"""cd /
-            {programs}/initdb --no-sync --auth=trust --wal-segsize=1 {DATA}
-            echo 'create table t (n bigint primary key)' | {programs}/postgres --single -D {DATA} postgres""")
+        c.must(1, "lab-postgres", "create")
         with tempfile.NamedTemporaryFile(dir=BUILD, delete=False) as file:
             subprocess.run([*c.inside(1), "tar", "-C", DATA, "-c", "."], stdout=file, check=True)
         Path(file.name).replace(archive)
@@ -95,22 +95,20 @@ def empty_database(c: Cluster) -> bytes:
 
 def put_database(c: Cluster, node: int, archive: bytes) -> tuple[int, str]:
     return c.run(node, "sh", "-ec", f"""rm -rf {DATA}; install -d -m 700 -o postgres {DATA}; tar -C {DATA} -x
-        install -o postgres /dev/null {DATA}/standby.signal""", data=archive)
+        install -o postgres /dev/null {DATA}/standby.signal; sync -f {DATA}""", data=archive)
 
 
 def configure_replica(c: Cluster, node: int, port: int) -> None:
     hosts = ",".join(f"10.77.0.{n}" for n in c.story.nodes if n != node)
-    c.path(node, "/var/lib/postgresql/node.conf").write_text(
-        f"cluster_name = 'node{node}'\nprimary_conninfo = 'host={hosts} port={port} application_name=node{node} "
-        "connect_timeout=2 target_session_attrs=primary'\n")
+    conninfo = f"host={hosts} port={port} connect_timeout=2 target_session_attrs=primary"
+    c.must(node, "lab-postgres", "configure", conninfo, *POSTGRES_SETTINGS, f"fsync = {int(c.story.unflushed)}")
 
 
 def mend_replica(c: Cluster, node: int) -> None:
     """A database that is stopped reads the setting when it starts."""
-    pg_ctl = (*AS_POSTGRES, str(postgres_programs() / "pg_ctl"), "-D", DATA)
     configure_replica(c, node, POSTGRES_PORT)
-    if c.run(node, *pg_ctl, "status")[0] != PG_CTL_STOPPED:
-        c.must(node, *pg_ctl, "reload")
+    if c.run(node, "lab-postgres", "run", "pg_ctl status")[0] != PG_CTL_STOPPED:
+        c.must(node, "lab-postgres", "run", "pg_ctl reload")
 
 
 def install_database(c: Cluster, node: int, archive: bytes) -> None:
@@ -118,10 +116,6 @@ def install_database(c: Cluster, node: int, archive: bytes) -> None:
     if code != 0:
         raise Broken(f"no database on node{node}: {said}")
     configure_replica(c, node, CLOSED_PORT if node == c.story.broken else POSTGRES_PORT)
-    with open(c.path(node, f"{DATA}/postgresql.conf"), "a", encoding="utf-8") as file:
-        file.write(POSTGRES_SETTINGS)
-    with open(c.path(node, f"{DATA}/pg_hba.conf"), "a", encoding="utf-8") as file:
-        file.write("host all all 10.77.0.0/24 trust\nhost replication all 10.77.0.0/24 trust\n")
 
 
 def copy_database(c: Cluster, primary: int, node: int) -> None:
@@ -135,12 +129,10 @@ def copy_database(c: Cluster, primary: int, node: int) -> None:
 
 def recover_database(c: Cluster, node: int) -> None:
     """PAF fails to stop a database that has crashed if the node has no quorum yet. So it is first stopped cleanly."""
-    programs = postgres_programs()
-    c.run(node, *AS_POSTGRES, "env", f"PGDATA={DATA}", "sh", "-c", f"""cd /
-        {programs}/pg_controldata | grep -q 'state: *shut down' && exit
+    c.run(node, "lab-postgres", "run", f"""pg_controldata | grep -q 'state: *shut down' && exit
         rm -f {DATA}/postmaster.pid
-        [ -e {DATA}/standby.signal ] || exec {programs}/postgres --single postgres
-        {programs}/pg_ctl -w -l /dev/null start && {programs}/pg_ctl -w stop""")
+        [ -e {DATA}/standby.signal ] || exec postgres --single postgres
+        pg_ctl -w -l /dev/null start && pg_ctl -w stop""")
 
 
 def section(name: str, *lines: str) -> str:
@@ -179,7 +171,7 @@ def corosync_conf(c: Cluster) -> str:
                 "token: 1000" if c.control and story.profile != "default" else ""),  # the default is 3000
         section("nodelist", *nodes),
         section("quorum", "provider: corosync_votequorum", quorum_lines(c)),
-        section("system", "sched_rr: no"),  # systemctl gives it its priority
+        section("system", "sched_rr: no"),  # see REALTIME
         section("logging", "to_stderr: no", "to_syslog: yes"), ""])
 
 
@@ -242,17 +234,8 @@ def cib(c: Cluster) -> bytes:
 
 
 def prepare_machines(c: Cluster) -> None:
-    """Give each machine its programs and ssh, now and at each later boot."""
-    sbin = c.dir / "sbin"
-    sbin.mkdir()
-    links = {name: c.programs / "release" / name for name in PROGRAMS}
-    links.update({"qarb-witness": c.programs / "witness/qarb-witness", "systemctl": HERE / "systemctl"})
-    for name, target in links.items():
-        (sbin / name).symlink_to(target)
-    (c.dir / "share/qarb").mkdir(parents=True)
-    for source, name in ((DROPIN, "corosync-qdevice.conf"), (STANDIN, STANDIN)):
-        text = (TOP / "systemd/standin" / source).read_text()
-        (c.dir / "share/qarb" / name).write_text(text.replace("@sbindir@", "/usr/local/sbin"))
+    """Give each machine ssh and its route, now and at each later boot."""
+    (c.dir / "sbin").symlink_to(c.programs / "usr/sbin")
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(c.dir / "ssh_key")], check=True)
     (c.dir / "hosts").write_text("127.0.0.1 localhost\n" + "".join(f"10.77.0.{n} node{n}\n" for n in c.story.nodes))
     if c.story.router:
@@ -263,12 +246,13 @@ def prepare_machines(c: Cluster) -> None:
             raise Broken(f"{program} is not installed: run tests/tools/deps/deps.sh outcomes seeds")
     shutil.copy(HERE / "rc.local", c.dir)
     for node in c.story.nodes:
+        c.await_boot(node)
         c.must(node, "/run/lab/rc.local")
 
 
 def prepare_fencing(c: Cluster) -> None:
     story = c.story
-    (c.dir / "boot-seconds").write_text(str(0 if story.instant_boot else BOOT_SECONDS))
+    (c.dir / "boot-seconds").write_text(str(BOOT_SECONDS if story.autostart and not story.instant_boot else 0))
     if story.slow_fencing:
         (c.dir / "fencing-seconds").write_text(str(story.slow_fencing))
     if story.wrong_plug:
@@ -339,8 +323,9 @@ def replace_qdevice(c: Cluster) -> None:
     if not story.by_package:
         c.must(story.desk, "qarbctl", "setup", "--yes")
     for node in filter(c.has_qarbd, story.nodes if story.by_package else []):
-        c.must(node, "install", "-D", "-m", "644", "/usr/local/share/qarb/corosync-qdevice.conf",
-               f"/etc/systemd/system/{DROPIN}")
+        c.must(node, "install", "-D", "-m", "644", "/usr/share/qarb/corosync-qdevice.conf",
+               f"{UNITS}/corosync-qdevice.service.d/qarbd.conf")
+        c.must(node, "systemctl", "daemon-reload")
         c.must(node, "qarbctl", "standin", "update")
     if story.workload:
         c.must(story.desk, "qarbctl", "set", "--yes", "workload=auto", *["gateway=auto"] * story.router)
@@ -404,7 +389,25 @@ def hinder_successor(c: Cluster) -> None:
             raise Broken(f"the fail count does not stop the database on node{story.failed}")
 
 
-def install(c: Cluster, users: Users) -> str:
+def prepare_units(c: Cluster, node: int, realtime: bool) -> None:
+    story = c.story
+    c.path(node, "/etc/default/pacemaker").write_text("PCMK_logfile=none\n")
+    if realtime:
+        c.path(node, f"{UNITS}/corosync.service.d").mkdir()
+        c.path(node, f"{UNITS}/corosync.service.d/lab.conf").write_text(REALTIME)
+    if story.runs_sbd:
+        c.path(node, "/etc/default/sbd").write_text(sbd_settings(c))
+    if node == story.late_node:
+        c.path(node, f"{UNITS}/late-time.service").write_text(LATE_TIME.format(seconds=story.late_seconds))
+    wanted = {"sbd": story.runs_sbd, "late-time": node == story.late_node,
+              "corosync": story.autostart, "pacemaker": story.pacemaker_at_boot,
+              "corosync-qdevice": story.autostart and c.begins_with_qdevice}
+    enabled = [unit for unit, is_wanted in wanted.items() if is_wanted]
+    if enabled:
+        c.must(node, "systemctl", "enable", *enabled)
+
+
+def install(c: Cluster, users: Users, realtime: bool) -> str:
     """Returns the profile that is in force."""
     story = c.story
     prepare_machines(c)
@@ -426,17 +429,13 @@ def install(c: Cluster, users: Users) -> str:
         install_database(c, node, archive)
         c.path(node, "/etc/corosync/corosync.conf").write_text(corosync_conf(c))
         c.path(node, "/var/lib/pacemaker/cib/cib.xml").write_bytes(configuration)
-        if c.begins_with_qdevice:
-            c.must(node, "systemctl", "enable", "corosync-qdevice")
-        if story.runs_sbd:
-            c.path(node, "/etc/default/sbd").write_text(sbd_settings(c))
-            c.must(node, "systemctl", "enable", "sbd")
-        if story.autostart:
-            c.must(node, "systemctl", "enable", "corosync")
+        prepare_units(c, node, realtime)
 
     with ThreadPoolExecutor() as pool:
         list(pool.map(prepare, story.nodes))
-        list(pool.map(lambda node: c.must(node, "systemctl", "start", "corosync"), story.nodes))
+        for code, said in pool.map(c.start_corosync, story.nodes):
+            if code != 0:
+                raise Broken(f"Corosync does not start: {said}")
         if not wait(START_SECONDS, lambda: all_are_members(c), 0.5):
             raise Broken("the nodes do not find each other")
     start_pacemaker(c)

@@ -10,8 +10,9 @@ from pathlib import Path
 from typing import Iterator, Optional
 
 import quorums
+import starts
 from outcome import Health, Outcome
-from story import SERVER_FAULTS, Story, names
+from story import SERVER_FAULTS, WITH_A_NODE_DOWN, Story, names
 from tags import detection_seconds, loses_quorum_disk, paused_beyond, tags_of
 
 HERE = Path(__file__).resolve().parent
@@ -85,6 +86,18 @@ def judge_commits(story: Story, run: Outcome) -> Iterator[Finding]:
                           f"{last - cut:.1f} s after the cut", last - quorums.deadline(story, run, node, cut))
         elif not any(harmed == node and at <= last + 1 for at, harmed in run.harms):
             yield Finding("safe/commits-lost", f"{count} commits are lost, which the healthy node{node} acknowledged")
+
+
+def judge_starts(story: Story, run: Outcome) -> Iterator[Finding]:
+    """Only the wait for a primary that has failed together with its successor has a bound."""
+    if story.beyond_repair or any(map(story.has, WITH_A_NODE_DOWN)) or story.begins_by_setting("cold_start=any"):
+        return  # the administrator has chosen the old data
+    for loser, count, last in run.losses:
+        node, start, promotion = starts.start_with_old_data(run, loser, last)
+        if node and node != story.stock:
+            yield Finding("safe/old-data", f"node{node} is promoted {promotion - start:.0f} s after its start, "
+                          f"and lacks {count} commits of node{loser}",
+                          start + (starts.awaited(story, run, node, start)[1] or math.inf) - promotion)
 
 
 def judge_without_control(run: Outcome) -> Iterator[Finding]:
@@ -165,7 +178,7 @@ def judge(story: Story, run: Outcome, control: Optional[Outcome]) -> list[Findin
                 *judge_advice(story, run), *judge_commands(story, run)]
     if was_warned(story, run):
         return findings
-    findings += [*judge_primaries(story, run), *judge_commits(story, run)]
+    findings += [*judge_primaries(story, run), *judge_commits(story, run), *judge_starts(story, run)]
     return [*findings, *judge_against_control(story, run, control)] if control else findings
 
 
@@ -200,6 +213,9 @@ def outcome_tags(story: Story, run: Outcome) -> set[str]:
         "only-dc-fenced": fenced == {story.desk},
         "holders-fell-silent": holders_fell_silent(story, run),
         "parted-before-promotion": parted_before_promotion(run),
+        "ends-in-a-wait": starts.ends_in_a_wait(story, run),
+        "winner-is-gone": starts.winner_is_gone(story, run),
+        "primary-is-gone": any(node == story.primary and at < run.end for at, node in run.removals),
         "warned-of-tie": loses_tie_as_warned(story, run),
         "fenced-without-disk": any(loses_quorum_disk(story, node) for node in fenced),
         "primary-fenced": story.primary in fenced,
@@ -232,6 +248,8 @@ class Excuse:
         tags = tags_of(played) | outcome_tags(played, run)
         if waits_for_failed_device(story, finding.node):
             tags.add("waits-for-that-device")
+        if 0 < finding.excess <= starts.seconds_of_waits(played, run):
+            tags.add("within-the-waits")
         return self.tags <= tags and story.qnetd == ("qnetd" in self.tags)
 
 

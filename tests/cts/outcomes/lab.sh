@@ -3,6 +3,7 @@
 #
 # The scenario that cluster.py runs. It boots the machines, prints the directory of the test cluster, and keeps
 # it until standard input ends.
+LAB_INIT=systemd
 LAB_DEVICE=absent
 LAB_START_NODES=none
 LAB_SAMPLE_MS=200

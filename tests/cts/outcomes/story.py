@@ -55,6 +55,10 @@ SENTENCES = {
     "stop-all": "the nodes are shut down in the order {what}, and then the cluster is started on {nodes}",
     "restore-arbiter": "{arbiter} is {what}",
     "restore-node": "{nodes} is shut down, {what}, and started",
+    "boot": "the cluster is started on {nodes}",
+    "rolling": "the nodes are rebooted one by one in the order {what}",
+    "restart": "{what} is restarted on {nodes}",
+    "lag": "the replication to {nodes} stalls",
 }
 # The events in which the administrator types qarbctl. A story has at most one, before or after its faults.
 COMMANDS = {
@@ -75,7 +79,8 @@ CUTS = ("split", "one-way", "partial", "cable", "switch")
 # A story that lacks these is dumped without them. So it has the digest under which its outcomes were kept.
 RARE_FIELDS = ("sbd", "beyond_repair", "lms", "by_package", "stock", "workload", "rest",
                "heuristic", "priority", "banned", "failed",
-               "iscsi", "neighbour", "slow_fencing", "wrong_plug", "sbd_disk", "starter", "instant_boot")
+               "iscsi", "neighbour", "slow_fencing", "wrong_plug", "sbd_disk", "starter", "instant_boot",
+               "unflushed", "pacemaker_at_boot", "late_node", "late_seconds")
 # The `what` of a partial cut between node1 and node2 of three, with one link, in which totem has no choice.
 ENDLESS_LOOP = " so slowly that totem keeps forming rings without node1"
 SERVER_FAULTS = ("server-killed", "server-hangs")  # only a qnetd has them
@@ -83,6 +88,7 @@ FIRST_QNETD_SEED = 2000  # the seeds below it are known by their stories
 FIRST_TUNED_SEED = 10000  # the same, for heuristics, priorities, bans and fail counts
 FIRST_FENCING_SEED = 100000  # the same, for fencing that is slow or wrong, sbd's disk, and clients on the nodes
 FIRST_STARTING_SEED = 200000  # the same, for a start of Pacemaker during a fault
+FIRST_BOOT_SEED = 1000000  # from here on, each story is about stops and boots
 
 
 def names(nodes: Iterable[int]) -> str:
@@ -129,6 +135,10 @@ class Story:
     sbd_disk: bool = False  # the fence device is fence_sbd. Its disk shares its paths with a quorum disk
     starter: int = 0  # the node on which Pacemaker is stopped before the fault, and started a second after it
     instant_boot: bool = False  # a fenced node starts corosync at once, as a small guest does
+    unflushed: bool = False  # a node that loses power also loses what it has not flushed
+    pacemaker_at_boot: bool = False  # with autostart. Nobody prepares the data before a boot of the story
+    late_node: int = 0  # after a boot, its Pacemaker waits for the time, as with chrony-wait.service
+    late_seconds: int = 0  # for so long
     # The other fields are for a pair whose arbiter is a qnetd. It begins with corosync-qdevice, as the control does.
     lms: bool = False  # its corosync.conf has this algorithm
     by_package: bool = False  # the package qarb-qdevice lets qarbd take over, not `qarbctl setup`
@@ -183,6 +193,8 @@ class Story:
                 missing = set(self.nodes) - set(event.nodes)
             elif event.kind in ("power", "stop") or event.what == "corosync":
                 missing |= set(event.nodes)
+            elif event.kind == "boot":
+                missing -= set(event.nodes)
         return sorted(missing)
 
     def kept_off(self) -> list[int]:
@@ -203,6 +215,9 @@ class Story:
                     (self.banned, f"A ban keeps the primary off node{self.banned}"),
                     (self.failed, f"The database has failed to start on node{self.failed}"),
                     (self.autostart, "Corosync starts at boot"),
+                    (self.pacemaker_at_boot, "Pacemaker starts at boot"),
+                    (self.late_node, f"After a boot, Pacemaker is {self.late_seconds} s late on node{self.late_node}"),
+                    (self.unflushed, "A power cut loses what was not flushed"),
                     (self.instant_boot, "A fenced node boots within a second"),
                     (self.sbd, "The nodes have no fence device, but sbd without a disk"),
                     (self.sbd_disk, "The nodes fence by sbd with a disk"),
@@ -525,8 +540,55 @@ def choose_starter(dice: Dice, story: Story) -> Story:
     return replace(story, starter=dice.one(idle), events=[replace(blows[0], after=0)]) if idle else story
 
 
+def choose_booting_cluster(dice: Dice, bucket: bool) -> Story:
+    """A cluster without flaws. If Pacemaker starts at boot, a fenced node stays off until it is prepared."""
+    arbiter = "bucket" if bucket else dice.weighted({"qnetd": 5, "witness": 4, "disk": 1})
+    qnetd = arbiter == "qnetd"
+    nodes = [1, 2, 3] if not qnetd and dice.chance(20) else [1, 2]
+    primary, at_boot, by_package = dice.one(nodes), dice.chance(50), qnetd and dice.chance(25)
+    late_node = dice.one([primary, *nodes]) if dice.chance(40) else 0
+    return Story(
+        count=len(nodes), primary=primary, arbiters=[arbiter], networks=dice.one(["one", "two"]), desk=dice.one(nodes),
+        small=[dice.one(nodes)] * dice.one([0, 1]), rest=arbiter == "witness" and dice.chance(30),
+        lms=qnetd and dice.chance(25), by_package=by_package, workload=qnetd and not by_package and dice.chance(50),
+        autostart=at_boot, pacemaker_at_boot=at_boot, setting="stonith-action" if at_boot else "",
+        unflushed=dice.chance(60), late_node=late_node, late_seconds=dice.one([15, 40]) if late_node else 0)
+
+
+def choose_boots(dice: Dice, story: Story) -> Story:
+    """All nodes go down. Perhaps a daemon restarts before that, and the missing nodes boot late."""
+    standbys = [n for n in story.nodes if n != story.primary]
+    order = ", ".join(f"node{n}" for n in dice.shuffled(story.nodes))
+
+    def started() -> list[int]:
+        return dice.one([story.nodes, story.nodes, [story.primary], standbys, standbys])
+
+    def cut(*after: float) -> Event:
+        return Event("power-all", started(), after=dice.one(list(after)))
+
+    lag = Event("lag", standbys)
+    shapes: list[tuple[int, Callable[[], list[Event]]]] = [
+        (3, lambda: [lag, cut(3, 7)]),
+        (3, lambda: [lag, cut(3, 7), cut(3, 7, 12, 30)]),
+        (1, lambda: [lag, Event("power", [story.primary], after=3), cut(3)]),
+        (4, lambda: [Event(dice.one(["power", "power", "stop"]), [dice.one(story.nodes)]), cut(3, 20, 30)]),
+        (3, lambda: [Event("stop-all", started(), what=order)]),
+        (1, lambda: [Event("rolling", what=order)]),
+        (1, lambda: [Event("rolling", what=order), Event("power", [dice.one(story.nodes)], after=20)]),
+    ]
+    story = replace(story, events=dice.weighted({make: weight for weight, make in shapes})())
+    if dice.chance(30):
+        daemon = dice.one(["the quorum device", "the fence bridge"])
+        story = put_first(story, Event("restart", [dice.one(story.nodes)], what=daemon), dice.one([1, 3, 12]))
+    if story.events[-1].kind.endswith("-all") and story.missing() and dice.chance(65):
+        story = put_last(story, Event("boot", story.missing()), dice.one([12, 30, 65]))
+    return story
+
+
 def generate(seed: int, bucket: bool = False) -> Story:
     """Each later choice has dice of its own, so that it leaves the earlier ones as they are."""
+    if seed >= FIRST_BOOT_SEED:
+        return choose_boots(Dice(f"boots {seed}"), choose_booting_cluster(Dice(f"cluster {seed}"), bucket))
     story = choose_faults(seed, bucket)
     if seed >= FIRST_FENCING_SEED:
         story = choose_fencing(Dice(f"fencing {seed}"), story)

@@ -18,7 +18,7 @@ def arbiters_in_faults(story: Story) -> list[str]:
 
 
 def needs_decision(event: Event) -> bool:
-    kinds = (*CUTS, "power", "power-all", "pause", "stop", "stop-all", "restore-node")
+    kinds = (*CUTS, "power", "power-all", "pause", "stop", "stop-all", "restore-node", "rolling")
     return event.kind in kinds or event.what == "corosync"
 
 
@@ -50,19 +50,13 @@ def loses_quorum_disk(story: Story, node: int) -> bool:
     return any(arbiters[k] == "disk" for k in paths) and 2 * len(lost) > len(arbiters)
 
 
-def power_cut_leaves_older_data(story: Story) -> bool:
-    """Nodes that lose power together all had the vote last, so only `cold_start: all` holds one of them back."""
-    return story.begins_by_setting("cold_start=all") or story.faults()[0].kind != "power-all"
-
-
 def situation_tags(story: Story) -> set[str]:
     """The tags that depend on which cluster a fault meets."""
     pair_splits = story.count == 2 and any(map(story.has, SPLITS))
     found = {
-        "cold-start-waits": not story.qnetd and not story.begins_by_setting("cold_start=any"),
+        "cold-start-waits": not story.begins_by_setting("cold_start=any"),
         "lasting-split": any(e.kind in (*SPLITS, "cable") and not e.seconds for e in story.events),
         "node-loses-quorum-disk": any(loses_quorum_disk(story, node) for node in story.nodes),
-        "power-cut-leaves-older-data": story.has("power-all") and power_cut_leaves_older_data(story),
         "tie-is-against-primary": pair_splits and story.stock != 0 and story.primary != 1,
     }
     return {tag for tag, present in found.items() if present}
@@ -84,7 +78,7 @@ def witness_tags(story: Story) -> set[str]:
 
 def sequence_tags(story: Story) -> set[str]:
     """The tags that depend on how the second fault follows the first."""
-    if len(story.faults()) < 2:
+    if len(story.faults()) != 2:
         return set()
     first, last = story.faults()
     primary, pair = [story.primary], story.count == 2

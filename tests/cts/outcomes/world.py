@@ -9,7 +9,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import Callable, Iterable
 
-from client import Users
+from client import POSTGRES_PORT, Users
 from cluster import BRIDGE, CLIENTS, SECOND, Cluster, Cut, hosts_among, id_of, wait
 from install import WITNESS_STATE, copy_database, mend_replica, recover_database, start_arbiter, take_snapshot
 from story import ENDLESS_LOOP, SERVER_FAULTS, Event
@@ -18,6 +18,8 @@ NODE_STATE = ("/var/lib/qarb", "/var/lib/corosync")
 ARBITER_FAULTS = ("arbiter-off", "arbiter-path", "storage")
 BLIP_SECONDS = 2  # a pause or a cut that the stories keep within the token
 JOIN_SECONDS = 60
+SHUTDOWN_SECONDS = 45
+STREAMS = "select status from pg_stat_wal_receiver"
 
 
 def both_ways(networks: Iterable[int], these: Iterable[int], those: Iterable[int]) -> set[Cut]:
@@ -46,7 +48,8 @@ class World:
         self.actions: dict[str, tuple[Callable[[Event], object], ...]] = {
             "power": (lambda e: self.power_off(e.nodes),),
             "power-all": (self.power_cut,),
-            "pause": (lambda e: self.signal_all(e, "STOP"), lambda e: self.signal_all(e, "CONT")),
+            "pause": (lambda e: self.c.lab("lab_systemd_freeze", e.nodes[0], "1"),
+                      lambda e: self.c.lab("lab_systemd_freeze", e.nodes[0], "0")),
             "kill": (self.kill,),
             "hang": (lambda e: self.signal(e, "STOP"), lambda e: self.signal(e, "CONT")),
             "partial": (self.force_loop, self.release_loop),
@@ -61,10 +64,16 @@ class World:
             "stop-all": (self.stop_all,),
             "restore-arbiter": (self.restore_arbiter,),
             "restore-node": (self.restore_node,),
+            "boot": (lambda e: self.switch_on(*e.nodes),),
+            "rolling": (self.reboot_one_by_one,),
+            "restart": (lambda e: self.c.run(e.nodes[0], "systemctl", "try-restart", self.unit_of(e)),),
+            "lag": (self.stall_replication,),
         }
 
     def prepare(self) -> None:
-        """Take the snapshots and backups that the story needs."""
+        """Take the snapshots and backups that the story needs. A real cluster was set up long before its fault."""
+        for node in self.story.nodes:
+            self.c.must(node, "sync", "-f", "/etc")
         for event in self.story.events:
             if event.kind == "restore-node":
                 take_snapshot(self.c, event.nodes[0], *NODE_STATE)
@@ -220,10 +229,18 @@ class World:
         self.sbd_disk_can_fail = False
         self.update()
 
+    def boot(self, node: int) -> None:
+        """A node that is off boots, and does not start Pacemaker."""
+        by_hand = self.c.dir / f"node{node}.by-hand"
+        by_hand.touch()
+        self.c.lab("lab_power_on", node)
+        by_hand.unlink()
+        self.c.await_boot(node)
+
     def make_ready(self, node: int) -> None:
         """What comes before the start of Pacemaker: a node that is off boots, and its data is made usable."""
         (self.c.dir / f"node{node}.stays-off").unlink(missing_ok=True)
-        self.c.lab("lab_power_on", node)
+        self.boot(node)
         if not self.c.runs(node, "pacemaker"):
             primary = self.users.await_serving()
             if not primary:
@@ -241,24 +258,53 @@ class World:
         return True
 
     def start(self, *nodes: int) -> None:
+        """Nobody waits for Pacemaker, because qarb may hold it back, and the next event would then come later."""
         def start_one(node: int) -> None:
             self.make_ready(node)
-            self.c.run(node, "systemctl", "start", "pacemaker")
+            self.c.start_corosync(node)
+            self.c.run(node, "systemctl", "--no-block", "start", "pacemaker")
 
         with ThreadPoolExecutor() as pool:
             list(pool.map(start_one, nodes))
 
+    def switch_on(self, *nodes: int) -> None:
+        """The start of the cluster in an event. Unless Pacemaker starts at boot, it is that of the administrator."""
+        if not self.story.pacemaker_at_boot:
+            self.start(*nodes)
+            return
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(lambda node: self.c.lab("lab_power_on", node), nodes))
+        self.downs += [(time.monotonic(), node, False) for node in nodes]
+
     def shut_down(self, node: int) -> None:
         """A shutdown that hangs is ended by the power switch."""
         self.note_down([node])
-        self.c.run(node, "sh", "-c", """systemctl stop pacemaker qarb-fence-bridge; touch /run/qarb/halting
-            systemctl stop qarbd corosync""", timeout=45)
+        if self.c.run(node, "systemctl", "--no-block", "poweroff", timeout=SHUTDOWN_SECONDS)[0] == 0:
+            boot = self.c.pid(node)
+            wait(SHUTDOWN_SECONDS, lambda: not boot or self.c.pid(node) != boot, 0.1)
+        self.c.lab("lab_stamp", node, "power", "off")
         self.power_off([node])
 
     def stop_all(self, event: Event) -> None:
         for number in re.findall(r"\d+", event.what):
             self.shut_down(int(number))
-        self.start(*event.nodes)
+        self.switch_on(*event.nodes)
+
+    def reboot_one_by_one(self, event: Event) -> None:
+        """The next node is shut down as soon as the last one replicates or serves."""
+        def is_back(node: int) -> bool:
+            return self.users.serving() == node or self.users.query(node, STREAMS) == ["streaming"]
+
+        for node in map(int, re.findall(r"\d+", event.what)):
+            self.shut_down(node)
+            self.switch_on(node)
+            wait(JOIN_SECONDS + self.story.late_seconds, lambda: is_back(node))
+
+    def stall_replication(self, event: Event) -> None:
+        """The filter lasts until the node loses power."""
+        for node in event.nodes:
+            self.c.must(node, "nft", "add table ip lag; add chain ip lag in { type filter hook input priority 0; }; "
+                        f"add rule ip lag in tcp sport {POSTGRES_PORT} drop")
 
     def power_cut(self, event: Event) -> None:
         hosts = [h for h in self.c.arbiter_hosts() if self.c.pid(h)]
@@ -271,28 +317,26 @@ class World:
             list(pool.map(lambda host: start_arbiter(self.c, host), hosts))
         # The reboot has mounted the storage again, and started the server.
         self.active = [e for e in self.active if e.kind not in ("storage", *SERVER_FAULTS)]
-        self.start(*event.nodes)
+        self.switch_on(*event.nodes)
 
     def restore_node(self, event: Event) -> None:
         """A reinstalled node gets the configuration back, as procedures.md says, but no state."""
         node = event.nodes[0]
         self.shut_down(node)
-        self.c.lab("lab_power_on", node)
+        self.boot(node)
         self.c.run(node, "systemctl", "stop", "qarbd", "corosync")
         self.c.run(node, "find", *NODE_STATE, "-mindepth", "1", "-delete")
         if event.what != "reinstalled":
             self.c.run(node, "tar", "-C", "/", "-x", "-f", f"/run/lab/{node}.tar")
         self.start(node)
 
-    def signal_all(self, event: Event, signal: str) -> None:
-        self.c.run(event.nodes[0], "sh", "-c", f"kill -{signal} -1")
+    def unit_of(self, event: Event) -> str:
+        return {"corosync": "corosync", "the fence bridge": "qarb-fence-bridge",
+                "the quorum device": "qarbd" if self.c.has_qarbd(event.nodes[0]) else "corosync-qdevice"}[event.what]
 
     def signal(self, event: Event, signal: str) -> None:
-        unit = {"corosync": "corosync", "the fence bridge": "qarb-fence-bridge",
-                "the quorum device": "qarbd" if self.c.has_qarbd(event.nodes[0]) else "corosync-qdevice"}[event.what]
-        if self.c.runs(event.nodes[0], unit):
-            # The processes of a unit may be in several process groups, but they are in one session.
-            self.c.run(event.nodes[0], "sh", "-c", f"kill -{signal} $(ps -o pid= -s $(cat /run/units/{unit}/pid))")
+        if self.c.runs(event.nodes[0], self.unit_of(event)):
+            self.c.run(event.nodes[0], "systemctl", "kill", f"--signal={signal}", self.unit_of(event))
 
     def kill(self, event: Event) -> None:
         if event.what == "corosync":

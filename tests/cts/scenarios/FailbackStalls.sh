@@ -12,13 +12,9 @@ scenario_prepare() { lab_pg_find; }
 # As in databases.md, each node replicates from the address, and not from itself.
 scenario_boot()
 {
-	local node
 	lab_pg_create node1 node2
-	for node in node1 node2; do
-		lab_in "$node" sed -i "s/host=[^ ]*/host=$LAB_PG_ADDRESS/" /var/lib/postgresql/node.conf
-		lab_in "$node" sed -i -e "1i host replication all $LAB_PG_ADDRESS/32 reject" \
-			-e "1i host replication all $(lab_addr "$node")/32 reject" "$LAB_PG_DATA/pg_hba.conf"
-	done
+	lab_pg_follow node1 "$LAB_PG_ADDRESS"
+	lab_pg_follow node2 "$LAB_PG_ADDRESS"
 }
 
 is_demoting() { [[ $(lab_crm node1) == *Demoting* ]]; }

@@ -17,7 +17,7 @@ scenario()
 	lab_mgmt ip link set m2 up
 	scene_health ': HEALTHY' node1 node2
 	lab_power_off node2
-	scene_health 'problem: node2 is down' node1
+	scene_health 'problem: node2 (is down|was fenced)' node1
 	[[ $LAB_HEALTH != *link* ]] || lab_blame reported "health names a link to a node that is off"
 	lab_expect voting node1
 }

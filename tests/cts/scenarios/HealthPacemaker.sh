@@ -44,6 +44,6 @@ scenario()
 	scene_health 'UNPROTECTED.* problem: Pacemaker cannot fence node1.*stonith_admin --confirm node1' node2
 	lab_in node2 stonith_admin --confirm node1
 	lab_require 30 "node2 serves" lab_service_runs node2
-	scene_health 'problem: node1 is down' node2
+	scene_health 'problem: node1 (is down|was fenced)' node2
 	lab_expect voting node2
 }

@@ -38,6 +38,6 @@ scenario()
 	scene_health 'survives one of: the loss of node1 or node2 ' node1
 	lab_power_off node2
 	lab_require 40 "node1 is alone and has the vote" scene_alone_with_vote node1
-	scene_health 'UNPROTECTED.*node2 NO NO LOST.* is down' node1
+	scene_health 'UNPROTECTED.*node2 NO NO LOST.* (is down|was fenced)' node1
 	lab_expect voting node1
 }

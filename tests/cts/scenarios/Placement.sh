@@ -58,10 +58,13 @@ run()
 	record "said ${said//$'\n'/$'\n'said }"
 }
 
+copies_are_confirmed() { [[ $(lab_in "$1" "$LAB_QARBCTL" health --output-as=json) != *"is not confirmed yet"* ]]; }
+
 # In these clusters tie_breaker decides a split, wherever the primary is: ask_health NODE
 ask_health()
 {
 	local text
+	lab_wait 60 copies_are_confirmed "$1" || :
 	record asking
 	text=$(lab_in "$1" "$LAB_QARBCTL" health --accept=primary-unweighed --output-as=json)
 	record health "${text//$'\n'/}"

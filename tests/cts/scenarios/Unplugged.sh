@@ -8,10 +8,24 @@ LAB_BRIDGE=yes
 LAB_TIE=lowest
 LAB_QARB="workload: auto"
 
-# The node that serves has a service address on corosync's card, and loses that cable.
+has_address() { lab_in "$1" ip addr | grep -q -F " $2/"; }
+
+# Pacemaker runs an address beside the service on node1: add_address IP LENGTH CARD
+add_address()
+{
+	local id=ip-$3
+	lab_configure_live node1 "<resources><primitive id='$id' class='ocf' provider='heartbeat' type='IPaddr2'>
+		<instance_attributes id='$id-p'><nvpair id='$id-ip' name='ip' value='$1'/>
+		<nvpair id='$id-mask' name='cidr_netmask' value='$2'/><nvpair id='$id-nic' name='nic' value='$3'/>
+		</instance_attributes></primitive></resources><constraints>
+		<rsc_colocation id='$id-with' rsc='$id' with-rsc='service' score='INFINITY'/></constraints>"
+	lab_require 30 "node1 has $1" has_address node1 "$1"
+	# qarbd reads the saved CIB once a second.
+	sleep 2
+}
+
 pull_cable()
 {
-	lab_in "$1" ip addr add 10.77.0.200/24 dev eth0
 	lab_stamp lab fault cut "$1" cable
 	lab_switch ip link set "p$(lab_id_of "$1")" down
 }
@@ -23,6 +37,7 @@ scenario()
 {
 	scene_both_vote
 	scene_bridges
+	add_address 10.77.0.200 24 eth0
 	lab_require 30 "node1 would win a plain split" is_predicted node1
 	lab_expect steady node2
 	lab_expect fenced node1

@@ -23,7 +23,7 @@ scenario()
 {
 	scene_both_vote
 	scene_bridges
-	lab_in node1 ip addr add 10.77.0.200/24 dev eth0
+	add_address 10.77.0.200 24 eth0
 	lab_expect steady node1
 	switch_reboots fenced lab_was_fenced
 	scene_returns node2 node1

@@ -21,7 +21,7 @@ static const struct extent values[] = {
 static const struct extent bridge_fields[] = {
 	FIELD(connected), FIELD(fencer), FIELD(fences_first), FIELD(known), FIELD(fencing_enabled),
 	FIELD(maintenance), FIELD(running), FIELD(unable), FIELD(weight),
-	FIELD(count), FIELD(node), { 0 },
+	FIELD(leaves_running), FIELD(sbd_covers), FIELD(count), FIELD(node), { 0 },
 };
 /* clang-format on */
 

@@ -36,7 +36,9 @@ static struct policy policy_of(const struct plan *plan, enum pair_timeouts timeo
 		.tie_breaker = plan->tie_breaker,
 		.tie_node_id = 2,
 		.keep_active = !plan->forgets_active,
-		.workload = true,
+		.workload = !plan->no_workload,
+		.workload_auto = plan->has_data && !plan->no_workload,
+		.cold_start = plan->has_data ? COLD_START_LAST : COLD_START_ANY,
 		.outage_ms = OUTAGE_MS_DEFAULT,
 		.token_ms = world_token_ms(plan),
 	};
@@ -103,7 +105,7 @@ void daemon_tell(struct world *w, uint32_t i, struct event *e)
 	e->now_ms = clock_ms(w, i);
 	if (e->type == EVENT_PAIR_HELLO && e->u.heard.hello.node_id != i + 1 &&
 	    d->seen.members == 2 && ring_same(&e->u.heard.hello.ring, &d->feed.voter.ring))
-		n->met_sbd = e->u.heard.hello.sbd_covers && d->told_sbd && !is_previous(n->release);
+		n->met_sbd = e->u.heard.hello.sbd_covers && d->told_sbd;
 	out.count = 0;
 	n->release->pair_step(&d->pair, e, &out);
 	d->seen = n->release->pair_see(&d->pair);
@@ -116,8 +118,6 @@ void daemon_tell(struct world *w, uint32_t i, struct event *e)
 			send_order(w, i, &a->u.order);
 		} else if (a->type == ACTION_PAIR_HELLO) {
 			d->hello = a->u.pair_hello;
-			if (is_previous(n->release))
-				d->hello.sbd_covers = d->hello.lease_is_short = false;
 			d->has_hello = true;
 		} else if (a->type == ACTION_LOG) {
 			judge_log(w, i, &a->u.log);
@@ -167,7 +167,12 @@ static void feed_facts(struct world *w, uint32_t i)
 		.peer_polls = d->report.peer_polls,
 	};
 
-	if (d->seen.fences_first != n->fences_first || d->told_sbd != has_sbd(n)) {
+	if (w->plan->has_data) {
+		if (memcmp(&d->told_facts, &n->facts, offsetof(struct bridge_facts, node)) != 0)
+			daemon_tell(w, i,
+				    &(struct event){ .type = EVENT_BRIDGE, .u.bridge = n->facts });
+		memcpy(&d->told_facts, &n->facts, offsetof(struct bridge_facts, node));
+	} else if (d->seen.fences_first != n->fences_first || d->told_sbd != has_sbd(n)) {
 		d->told_sbd = has_sbd(n);
 		daemon_tell(w, i,
 			    &(struct event){ .type = EVENT_BRIDGE,
@@ -267,12 +272,6 @@ void daemon_remember(struct world *w, uint32_t i)
 	struct node *n = &w->node[i];
 
 	n->memory = n->release->pair_remember(&n->daemon.pair);
-	/* The previous release has padding in these places. */
-	if (is_previous(n->release)) {
-		n->memory.sbd_pact = SBD_PACT_NONE;
-		n->memory.memory.peer.hello.sbd_covers = false;
-		n->memory.memory.peer.hello.lease_is_short = false;
-	}
 }
 
 void daemon_start_decider(struct world *w, uint32_t i)
@@ -290,6 +289,7 @@ void daemon_start_decider(struct world *w, uint32_t i)
 	d->feed = (struct feed){ .emit = emit, .user = &to, .node_id = i + 1 };
 	d->decider_stall_ms = 0;
 	d->told_sbd = false;
+	d->told_facts = (struct bridge_facts){};
 	feed_config(&d->feed, &d->policy, &nodes, false, 0);
 	feed_facts(w, i);
 	feed_start(&d->feed, w->plan->check_ms != 0 ? &checks : nullptr, &d->report, &left);

@@ -7,6 +7,7 @@
 
 #include "base/mutant.h"
 #include "base/number.h"
+#include "tests/sim/data/runner.h"
 #include "tests/sim/pair/world.h"
 
 enum { STORY_SEEDS = 10, NEWCOMER_RUNS = 300, FINDING_SIZE = 160 };
@@ -161,7 +162,7 @@ static void check_rules(struct tally *t, uint64_t runs)
 	for (const char *name = mutant_next(nullptr); name != nullptr; name = mutant_next(name)) {
 		char finding[FINDING_SIZE] = "nothing fails without this rule";
 
-		if (!is_voters_rule(name) && mutant_select(name))
+		if (!is_voters_rule(name) && !data_has_story(name) && mutant_select(name))
 			report(t,
 			       find_in_stories(finding) ||
 				       find_in_schedules(1, runs, false, finding),
@@ -224,10 +225,11 @@ int main(int argc, char **argv)
 		{ "rules", no_argument, nullptr, 'm' },
 		{ "beside", no_argument, nullptr, 'b' },
 		{ "sbd", no_argument, nullptr, 'd' },
-		{ 0 },
+		{ "data", no_argument, nullptr, 'a' },
+		{},
 	};
 	uint64_t first = 1, runs = 1000, seed = 0, story = NEVER;
-	bool rules = false, valid = true;
+	bool rules = false, data = false, valid = true;
 	const char *without = nullptr;
 	const struct release *faulty;
 
@@ -236,6 +238,8 @@ int main(int argc, char **argv)
 			rules = true;
 		else if (c == 'd')
 			schedule_has_sbd = true;
+		else if (c == 'a')
+			data = true;
 		else if (c == 'w')
 			without = optarg;
 		else if (c == 'b')
@@ -253,12 +257,17 @@ int main(int argc, char **argv)
 		valid = false;
 	if (previous != nullptr && (rules || story != NEVER))
 		valid = false;
-	if (!valid || optind != argc) {
-		(void)fprintf(stderr,
-			      "usage: pairsim [--without RULE] [--runs N] [--first-seed N]\n"
-			      "               [--rules | --beside]\n"
-			      "       pairsim [--without RULE] [--story N | --beside] --seed N\n");
+	if (!valid || argc - optind > (data ? 1 : 0)) {
+		(void)fprintf(
+			stderr,
+			"usage: pairsim [--without RULE] [--runs N] [--first-seed N]\n"
+			"               [--rules | --beside] [--data]\n"
+			"       pairsim [--without RULE] [--story N | --beside] --seed N\n"
+			"       pairsim [--without RULE] [--beside] --data --seed N [RULE]\n");
 		return 2;
 	}
+	if (data)
+		return data_main(
+			&(struct data_options){ seed, argv[optind], first, runs, rules, previous });
 	return seed != 0 ? show_one(story, seed) : check_all(first, runs, rules);
 }

@@ -211,7 +211,7 @@ static uint64_t disturbs_until_ms(const struct world *w, const struct fault_step
 	return 0;
 }
 
-static void apply_fault(struct world *w, const struct fault_step *s)
+void world_apply(struct world *w, const struct fault_step *s)
 {
 	static const char *const words[] = { FAULTS(ROW_WORD) };
 	uint32_t i = s->node_id == 2;
@@ -350,10 +350,8 @@ static void apply_fault(struct world *w, const struct fault_step *s)
 	}
 }
 
-const char *world_run(struct world *w, const struct plan *plan, uint64_t seed, bool verbose)
+void world_open(struct world *w, const struct plan *plan, uint64_t seed, bool verbose)
 {
-	const struct fault_step *step = plan->step;
-
 	memset(w, 0, sizeof(*w));
 	w->plan = plan;
 	w->rng.state = seed;
@@ -374,15 +372,14 @@ const char *world_run(struct world *w, const struct plan *plan, uint64_t seed, b
 		n->next_is_stock = plan->stock[i];
 		n->latency_ms = (uint32_t)rng_range(&w->rng, 1, 20);
 		n->drift = 10 * ((int32_t)rng_below(&w->rng, 3) - 1);
-		power(w, i, true);
+		power(w, i, !plan->has_data);
 	}
-	while (w->violation == nullptr) {
-		w->next_ms = NEVER;
-		for (; world_due(w, step->at_ms); step++) {
-			if (step->fault == END)
-				return w->violation;
-			apply_fault(w, step);
-		}
+}
+
+void world_run_until(struct world *w, uint64_t until_ms)
+{
+	while (w->violation == nullptr && w->now_ms < until_ms) {
+		w->next_ms = until_ms;
 		corosync_run(w);
 		qnetd_run(w);
 		for (uint32_t i = 0; i < 2; i++) {
@@ -394,5 +391,15 @@ const char *world_run(struct world *w, const struct plan *plan, uint64_t seed, b
 			announced_judge(w);
 		}
 	}
-	return w->violation;
+}
+
+const char *world_run(struct world *w, const struct plan *plan, uint64_t seed, bool verbose)
+{
+	world_open(w, plan, seed, verbose);
+	for (const struct fault_step *step = plan->step;; step++) {
+		world_run_until(w, step->at_ms);
+		if (w->violation != nullptr || step->fault == END)
+			return w->violation;
+		world_apply(w, step);
+	}
 }

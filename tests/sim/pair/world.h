@@ -88,6 +88,8 @@ struct plan {
 	bool sbd[2];	    /* sbd covers the node, unless Pacemaker fences first */
 	bool needs_fencing; /* a holder that the server forgets may be left to fencing */
 	uint32_t token_ms;  /* 0: 3000 */
+	bool has_data;	    /* data_host.c sets node.facts */
+	bool no_workload;
 	/* The last one is END, and its time ends the run. */
 	struct fault_step step[STEPS_MAX];
 };
@@ -164,6 +166,7 @@ struct daemon {
 	struct voter_report report;
 	bool reported;
 	bool told_sbd;
+	struct bridge_facts told_facts;
 	bool leaves;
 	struct check_run check;
 	uint64_t asked_ms;	       /* the request that started it */
@@ -223,6 +226,7 @@ struct node {
 	struct stock stock;
 	struct daemon daemon;
 	struct announced announced;
+	struct bridge_facts facts; /* only with data */
 	bool steady;
 	bool fences_first;
 	bool sbd;
@@ -302,7 +306,11 @@ static inline bool check_ends(struct world *w, struct check_run *run)
 	return true;
 }
 
-/* world.c. returns: the first violation, or nullptr. */
+/* world.c. The nodes begin without power. */
+void world_open(struct world *w, const struct plan *plan, uint64_t seed, bool verbose);
+void world_apply(struct world *w, const struct fault_step *s);
+void world_run_until(struct world *w, uint64_t until_ms);
+/* Play all steps of the plan. returns: the first violation, or nullptr. */
 const char *world_run(struct world *w, const struct plan *plan, uint64_t seed, bool verbose);
 [[gnu::format(printf, 3, 4)]]
 void world_say(const struct world *w, uint32_t i, const char *format, ...);

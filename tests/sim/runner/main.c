@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "qarb-commit.h"
+#include "tests/sim/data/runner.h"
 #include "tests/sim/runner/runs.h"
 
 static int usage(void)
@@ -15,6 +16,8 @@ static int usage(void)
 	      "       sim --runs N [OPTION...] [--first-seed S] [--jobs J] [--list] [--digest]\n"
 	      "                    [--coverage] [--nodes-to N]\n"
 	      "       sim --mutants [--stories DIRECTORY] | --selftest\n"
+	      "       sim --data [--beside] [--mutant M] --seed N [RULE]\n"
+	      "       sim --data [--beside] [--mutant M] --runs N [--first-seed S] [--mutants]\n"
 	      "       sim STORY.txt [--golden FILE] [--update] [--verbose]\n"
 	      "OPTION: --nodes N, --small, --arbiters N|any (or --stores), --witness, --class C,\n"
 	      "        --plain, --no-profiles, --checks, --renew, --beside, --mutant M\n",
@@ -77,6 +80,7 @@ static bool parse(struct options *o, int argc, char **argv)
 		{ "--no-profiles", .given = &o->no_profiles },
 		{ "--checks", .given = &o->checks },
 		{ "--beside", .given = &beside },
+		{ "--data", .given = &o->data },
 		{ "--small", .given = &o->small },
 		{ "--update", .given = &o->update },
 		{ "--golden", .text = &o->golden },
@@ -161,6 +165,9 @@ int main(int argc, char **argv)
 		fprintf(stderr, "sim: this build has no mutant named %s\n", o.mutant);
 		return 2;
 	}
+	if (o.data)
+		return data_main(&(struct data_options){ o.seed, o.story, o.first, o.runs,
+							 o.mutants, o.previous });
 	if (o.selftest)
 		return selftest_run();
 	if (o.story != nullptr)

@@ -11,6 +11,7 @@ struct options {
 	uint64_t seed, first, runs;
 	uint32_t nodes;	   /* 0: a mix */
 	uint32_t nodes_to; /* of many seeds, those with at most so many nodes */
+	bool data;	   /* the schedules are those of tests/sim/data */
 	bool plain;	   /* without decisions ahead and long leases */
 	bool checks;	   /* the nodes have checks that take time */
 	bool no_profiles;  /* the times are never those of a profile */

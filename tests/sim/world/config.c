@@ -158,8 +158,7 @@ struct nodelist config_nodelist(const struct world *w, const struct node *n)
 		l.votes[l.count++] = w->node[i].votes;
 		votes += w->node[i].votes;
 	}
-	if (votes != l.count)
-		l.device_votes = w->policy.algorithm == ALGORITHM_LMS ? votes - 1 : 1;
+	l.device_votes = w->policy.algorithm == ALGORITHM_LMS ? votes - 1 : 1;
 	return l;
 }
 

@@ -65,6 +65,8 @@ static bool draw_fences_first(struct world *w, struct node *n)
 	bool *fact = &n->fence.bridge.facts.fences_first;
 	bool before = *fact;
 
+	if (w->has_data)
+		return false;
 	*fact = !w->evict.disabled && !n->fence.denies_first &&
 		rng_chance(&w->evict.first_rng, w->evict.first_chance);
 	return *fact != before;
@@ -161,6 +163,8 @@ void fencing_start(struct world *w, struct node *n)
 	n->history.poisoned = 0;
 	n->history.started_at = w->now;
 	memset(n->fence.order, 0, sizeof(n->fence.order));
+	if (w->has_data)
+		return;
 	memset(&n->fence.bridge, 0, sizeof(n->fence.bridge));
 	(void)draw_fences_first(w, n);
 	for (uint32_t i = 0; i < w->nodes && w->policy.evict; i++)

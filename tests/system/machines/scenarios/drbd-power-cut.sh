@@ -26,9 +26,11 @@ power_fails() {
 	undisturbed "node1 goes down" "node2 goes down"
 }
 
+waits_for() { on "$1" qarbctl health | tr -s ' \n' ' ' | grep "cold_start waits for $2"; }
+
 secondary_waits() {
-	step "the secondary $secondary boots" power_on "$secondary"
-	step "it waits for the primary" within 200 on "$secondary" grep "waits until .* for $primary, " /run/qarb-wait/reason
+	step "the secondary $secondary boots, but its boot does not end" start "$secondary"
+	step "it waits for the primary" within 400 waits_for "$secondary" "$primary"
 }
 
 make_drbd
@@ -59,7 +61,7 @@ for crash in first second; do
 	step "the last node loses power for the $crash time" power_off "$primary"
 	step "it boots" power_on "$primary"
 	goes_on "$primary goes down" "$primary fences $dead"
-	step "it has not waited for $dead" not logged "$primary" qarb-wait 'Pacemaker waits until'
+	step "it has not waited for $dead" not logged "$primary" qarbd 'reason=cold-start'
 done
 
 step "$dead boots" power_on "$dead"

@@ -8,7 +8,6 @@
 . "$here/lab/nodes.sh"
 
 address=10.77.0.50
-data=/var/lib/postgresql/data
 programs=$(printf '%s\n' /usr/lib/postgresql/*/bin | sort -V | tail -n 1)
 [[ -x $programs/initdb && -x /usr/lib/ocf/resource.d/heartbeat/pgsqlms ]] ||
 	skip "PostgreSQL or PAF is not installed: run tests/tools/deps/deps.sh database"
@@ -24,41 +23,10 @@ let_others_go() { flock --unlock "$turn" && sleep 0.2; }
 # ---- PostgreSQL
 
 # as_postgres NODE COMMAND
-as_postgres() {
-	on "$1" setpriv --reuid=postgres --regid=postgres --init-groups \
-		env "PATH=$programs:/usr/bin" "PGDATA=$data" sh -e -c "cd /; $2"
-}
-
-write_own_settings() {
-	on "$1" install -d -o postgres -g postgres /run/postgresql /var/lib/postgresql &&
-		on "$1" tee /var/lib/postgresql/node.conf <<-END &&
-			cluster_name = '$1'
-			primary_conninfo = 'host=$address application_name=$1'
-			hba_file = '/var/lib/postgresql/node_hba.conf'
-		END
-		on "$1" tee /var/lib/postgresql/node_hba.conf <<-END
-			local all all trust
-			host replication all $address/32 reject
-			host replication all 10.77.0.${1#node}/32 reject
-			host all all 10.77.0.0/24 trust
-			host replication all 10.77.0.0/24 trust
-		END
-}
-
-create_primary() {
-	as_postgres "$1" "initdb --no-sync --wal-segsize=1
-		printf '%s\n' \"listen_addresses = '*'\" 'wal_keep_size = 32MB' \"include '../node.conf'\" >>$data/postgresql.conf
-		pg_ctl -w -l /dev/null start
-		psql -c 'create table t (n bigserial primary key)'"
-}
-
-copy_to_standby() {
-	as_postgres "$1" "rm -rf $data
-		pg_basebackup --no-sync -c fast -h $(other "$1") -D $data
-		touch $data/standby.signal
-		pg_ctl -w -l /dev/null start"
-}
-
+as_postgres() { on "$1" lab-postgres run "$2"; }
+write_own_settings() { on "$1" lab-postgres configure "host=$address"; }
+create_primary() { on "$1" lab-postgres create && as_postgres "$1" 'pg_ctl -w -l /dev/null start'; }
+copy_to_standby() { on "$1" lab-postgres copy "$(other "$1")"; }
 streams() { as_postgres "$1" "psql -Atc 'select state from pg_stat_replication'" | grep -x streaming; }
 
 # ---- the cluster
@@ -101,7 +69,7 @@ make_database() {
 	step "it gets the template" load_template
 	step "node1 is promoted" within 120 is_primary node1
 	step "qarb becomes the quorum device" change setup "$@"
-	step "the token becomes 1000" change timing --apply --token=1000
+	step "the cluster tolerates one second" change timing --apply --tolerate=1
 	step "the cluster does not start at boot" both on systemctl disable corosync corosync-qdevice pacemaker
 	step "the client gets an address" ip addr add 10.77.0.250/24 dev switch0
 }
@@ -126,22 +94,16 @@ ask_history() {
 		sed -n "s/.* $2 .* \([0-9.]*\) s$/\1/p" >"$lab/away"
 }
 
-has_lost_its_score() { [ "$(on "$(other "$1")" crm_attribute --node "$1" --name master-pg --query --quiet)" = 995 ]; }
+has_lost_its_score() { [ "$(on "$(other "$1")" crm_attribute --node "$1" --name master-pg --query --quiet)" = -1000 ]; }
 
 has_saved_version() {
 	local live
-	live=$(on "$1" cibadmin --query | grep -o -m 1 'admin_epoch="[0-9]*"') && on "$1" grep "$live" /var/lib/pacemaker/cib/cib.xml
-}
-
-raise_cib_version() {
-	step "$1 raises the version of the CIB" on "$1" cibadmin --modify --xml-text '<cib admin_epoch="admin_epoch++"/>'
-	step "and has it saved" on "$1" crm_attribute --name last-lrm-refresh --update "$EPOCHSECONDS"
-	step "it is on the disk" within 10 has_saved_version "$1"
+	live=$(on "$1" cibadmin --query | grep -o -m 1 'admin_epoch="[1-9][0-9]*"') && on "$1" grep "$live" /var/lib/pacemaker/cib/cib.xml
 }
 
 make_standby() {
 	step "the score of $1 is lowered" within 30 has_lost_its_score "$1"
-	raise_cib_version "$(other "$1")"
+	step "the higher version of the CIB is on the disk" within 10 has_saved_version "$(other "$1")"
 	step "$1 gets a new copy" within 30 copy_to_standby "$1"
 	step "it replicates" within 30 streams "$(other "$1")"
 	step "its cluster starts" on "$1" systemctl start corosync corosync-qdevice pacemaker

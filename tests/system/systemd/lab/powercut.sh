@@ -13,6 +13,10 @@ has_rows() { [ "$(sql "$1" 'select count(*) from t')" = "$2" ]; }
 has_saved_score() { on "$1" grep "name=\"master-pg\" value=\"$2\"" /var/lib/pacemaker/cib/cib.xml; }
 health_has() { on "$1" qarbctl health | tr -s ' \n' ' ' | grep -e "$2"; }
 nobody_fenced_itself() { ! grep -E '(node.) fences \1' "$shared/events"; }
+# A boot does not end while Pacemaker is held.
+switch_on() { rm -f "$shared/$1.off" && within 90 on "$1" systemctl -q is-active corosync; }
+is_held() { on "$1" sh -c 'test -e /run/qarb-wait/reason && ! pidof pacemakerd && ! systemctl is-active follower'; }
+waits_for() { health_has "$1" "cold_start waits for $2"; }
 
 lag() {
 	on "$1" nft 'add table inet lag; add chain inet lag in { type filter hook input priority 0; }; add rule inet lag in tcp sport 5432 drop'
@@ -24,18 +28,27 @@ lose_power() {
 	nsenter --net="$lab/$1/net" sh -c "nft delete table inet lag; ip address del ${address:?}/24 dev eth0" 2>/dev/null || :
 }
 
+add_follower() {
+	on "$1" sh -ec '
+		printf "%s\n" [Unit] After=pacemaker.service [Service] "ExecStart=/bin/sleep infinity" \
+			[Install] WantedBy=multi-user.target >/etc/systemd/system/follower.service
+		systemctl enable follower'
+}
+
 start_at_boot() {
+	step "a unit follows Pacemaker at boot" both add_follower
 	step "the cluster starts at boot" both on systemctl enable corosync corosync-qdevice pacemaker
 	step "the first election after a boot is short" on node1 crm_attribute --name dc-deadtime --update 8s
 }
 
 standby_waits() {
-	step "node2 boots, and its boot ends" power_on node2
-	step "it gets quorum" within 120 quorate node2
-	step "health names the primary" within 10 health_has node2 'Pacemaker waits until .* for node1, '
+	step "node2 boots" switch_on node2
+	step "health names the primary" within 120 waits_for node2 node1
 	step "and the way out" health_has node2 'qarbctl alone --others-are-off'
-	step "so does the log" within 10 logged node2 qarb-wait 'qarbctl alone --others-are-off'
-	step "Pacemaker does not start" throughout 5 stopped node2 pacemaker
+	step "so does the log" within 10 logged node2 pacemaker 'qarbctl alone --others-are-off'
+	step "Pacemaker and its follower do not start" throughout 5 is_held node2
+	step "no default timeout ends the hold" on node2 sh -c 'systemctl show pacemaker | grep -x TimeoutStartUSec=infinity'
+	step "qarb cannot be removed meanwhile" on node2 sh -c "qarbctl remove --yes 2>&1 | grep 'would serve without qarb'"
 }
 
 power_fails_with_lag() {
@@ -55,7 +68,7 @@ primary_is_late() {
 		systemctl enable time-wait'
 	power_fails_with_lag
 	rm -f "$shared/node1.off"
-	step "node2 waits for its Pacemaker" within 60 health_has node2 'waits until .* for its start on the other members'
+	step "node2 waits for its Pacemaker" within 60 health_has node2 'for its start on the other members'
 	primary_returns "$1"
 	step "node1 no longer waits for the time" on node1 systemctl disable time-wait
 }

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The cluster has gone on with a former primary of PAF. The lowered score in the CIB of its returning successor does not demote it.
+# The cluster has gone on with a former primary of PAF. With the step of databases.md, the CIB of its returning successor does not demote it.
 # Needs: own-cluster
 
 . "${here:?}/lab/powercut.sh"
@@ -12,16 +12,16 @@ step "it may be promoted" within 30 has_saved_score node2 1000
 step "node1 dies" lose_power node1
 step "node2 is promoted" within 120 is_writable node2
 step "the score of node1 is lowered" within 30 has_lost_its_score node1
-# With this step of the manual, the CIB of node2 is sure to win.
-raise_cib_version node2
+step "the CIB of node2 is sure to win" within 10 has_saved_version node2
 step "node2 dies too" lose_power node2
-step "node1 boots" power_on node1
-step "it waits" within 120 health_has node1 'Pacemaker waits until .* for node2, '
+step "node1 boots" switch_on node1
+step "it waits" within 120 waits_for node1 node2
 step "the administrator gives node2 up" on node1 qarbctl alone --others-are-off --yes
 step "node1 serves" within 180 is_writable node1
 step "it commits a row" sql node1 'insert into t default values'
 step "Pacemaker has finished" on node1 crm_resource --wait --timeout=60s
-step "node2 boots, and nobody prepares it" power_on node2
-step "its CIB has won" within 60 on node1 sh -c 'cibadmin --query | grep admin_epoch=.1'
+step "the administrator lets its CIB win" on node1 cibadmin --modify --xml-text '<cib admin_epoch="admin_epoch+=100"/>'
+step "node2 boots, and nobody prepares its database" power_on node2
+step "it has got that CIB" within 60 on node2 sh -c 'cibadmin --query | grep admin_epoch=.100'
 step "node1 goes on serving" throughout 20 is_writable node1
 step "no commit is lost" has_rows node1 1

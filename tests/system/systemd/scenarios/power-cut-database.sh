@@ -10,7 +10,7 @@ last_node_crashes() {
 	step "node2 loses power" lose_power node2
 	# shellcheck disable=SC2034 # for logged
 	began=$EPOCHSECONDS
-	step "it boots" power_on node2
+	step "it boots" switch_on node2
 	step "it is told to start: $*" on node2 "$@"
 	step "health says what Pacemaker waits for" within 10 health_has node2 'Pacemaker starts when this node has quorum'
 	step "node2 is the primary again" within 180 is_writable node2
@@ -26,23 +26,22 @@ start_at_boot
 power_fails_with_lag
 primary_returns 1
 
-# The witness has forgotten the primary by now.
 power_fails_with_lag
 step "node2 loses power again" lose_power node2
 standby_waits
-step "a stop of the cluster ends the wait" on node2 sh -c 'pcs cluster stop --force && ! systemctl is-active qarb-wait'
+step "a stop of the cluster ends the wait" on node2 sh -c 'pcs cluster stop --force && ! test -e /run/qarb-wait/reason'
 step "and starts nothing" throughout 3 stopped node2 pacemaker corosync
 step "a start by hand returns" on node2 timeout 40 pcs cluster start
-step "and waits too" within 30 health_has node2 'waits until .* for node1, '
+step "and waits too" within 30 waits_for node2 node1
 step "the waiting process crashes while it blocks a start" on node2 sh -ec \
-	'systemctl stop pacemaker; systemctl --no-block start pacemaker; sleep 4; systemctl kill --signal=KILL qarb-wait'
-step "Pacemaker does not start" throughout 5 stopped node2 pacemaker
+	'systemctl stop pacemaker; systemctl --no-block start pacemaker; sleep 4; systemctl kill --kill-who=control -s KILL pacemaker'
+step "Pacemaker does not start" throughout 5 not on node2 pidof pacemakerd
 primary_returns 2
 
 primary_is_late 3
 
 power_fails_with_lag
-step "a dry run ends no wait" on node2 sh -c 'qarbctl alone --others-are-off --dry-run && sleep 2 && systemctl is-active qarb-wait'
+step "a dry run ends no wait" on node2 sh -c 'qarbctl alone --others-are-off --dry-run && sleep 2 && test -e /run/qarb-wait/reason'
 step "the administrator gives node1 up" on node2 qarbctl alone --others-are-off --yes
 step "node2 is promoted" within 120 is_writable node2
 

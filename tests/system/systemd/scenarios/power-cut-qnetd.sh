@@ -5,7 +5,7 @@
 
 . "${here:?}/lab/powercut.sh"
 
-has_record() { on "$1" test -e /var/lib/qarb/awaited-primary; }
+has_record() { on "$1" test -e /var/lib/qarb/last-node; }
 
 # fails_over PRIMARY ROWS [COMMAND...]: afterwards the new primary loses power too, and the former one boots first.
 # The command runs before the new primary boots.
@@ -16,14 +16,13 @@ fails_over() {
 	step "$1 dies" lose_power "$1"
 	step "$standby is promoted" within 120 is_writable "$standby"
 	step "it commits a row" sql "$standby" 'insert into t default values'
-	step "it knows that it is the last node" within 30 not has_record "$standby"
+	step "it knows that it is the last node" within 30 has_record "$standby"
 	step "Pacemaker has finished" on "$standby" crm_resource --wait --timeout=60s
 	sleep 5
 	step "it loses power" lose_power "$standby"
-	step "$1 boots" power_on "$1"
-	step "it gets quorum" within 120 quorate "$1"
-	step "it waits for $standby" within 10 health_has "$1" "Pacemaker waits until .* for $standby, "
-	step "Pacemaker does not start" throughout 5 stopped "$1" pacemaker
+	step "$1 boots" switch_on "$1"
+	step "it waits for $standby" within 120 waits_for "$1" "$standby"
+	step "Pacemaker does not start" throughout 5 is_held "$1"
 	(($# == 2)) || step "${*:3}" "${@:3}"
 	step "$standby boots" power_on "$standby"
 	step "it is the primary again" within 150 is_writable "$standby"
@@ -39,8 +38,8 @@ stop_one_by_one() {
 	step "node1 commits a row" sql node1 'insert into t default values'
 	step "its cluster stops too" on node1 pcs cluster stop --force
 	step "the cluster starts on node2" on node2 pcs cluster start
-	step "it waits for node1" within 120 health_has node2 'Pacemaker waits until .* for node1, '
-	step "Pacemaker does not start" throughout 5 stopped node2 pacemaker
+	step "it waits for node1" within 120 waits_for node2 node1
+	step "Pacemaker does not start" throughout 5 not on node2 pidof pacemakerd
 	step "the cluster starts on node1" on node1 pcs cluster start
 	step "it is the primary again" within 180 is_writable node1
 	step "no commit is lost" has_rows node1 "$1"

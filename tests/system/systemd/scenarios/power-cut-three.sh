@@ -8,8 +8,8 @@
 standbys() { each node2 node3 -- "$@"; }
 all_are_online() { on node1 crm_mon -1 | grep 'Online: \[ node1 node2 node3 \]'; }
 both_stream() { [ "$(streams "$1" | wc -l)" = 2 ]; }
-waits() { on "$1" grep 'waits until .* for node1, ' /run/qarb-wait/reason; }
-restarts() { reboots "$1" on "$1" systemctl reboot && within 90 is_up "$1"; }
+waits() { waits_for "$1" node1 && is_held "$1"; }
+restarts() { reboots "$1" on "$1" systemctl reboot && switch_on "$1"; }
 
 make_three() {
 	make_nodes 3 ''
@@ -43,13 +43,13 @@ all_lose_power() {
 make_three
 all_lose_power
 standby_waits
-step "node3 boots after the witness has forgotten the primary" power_on node3
+step "node3 boots" switch_on node3
 step "it waits too" within 120 waits node3
 for node in node2 node3; do
 	step "$node reboots" restarts $node
 	step "both standbys wait again" within 120 standbys waits
 done
-step "Pacemaker has not started" standbys stopped pacemaker
+step "Pacemaker has not started" standbys is_held
 primary_returns 1
 
 step "both standbys replicate" within 120 both_stream node1
@@ -59,7 +59,7 @@ step "it replicates again, without a wait for node3" within 120 streams node1
 step "node3 boots" power_on node3
 
 all_lose_power
-step "the standbys boot together" standbys power_on
+step "the standbys boot together" standbys switch_on
 step "they wait" within 120 standbys waits
 step "the administrator gives node1 up, on one node" on node3 qarbctl alone --others-are-off --yes
 step "a standby is promoted" within 120 eval 'is_writable node2 || is_writable node3'

@@ -56,7 +56,7 @@ step "node2 has only one path" detour add
 step "its timing names the shorter cut" timing_has node2 '^  link cut  *2880 ms'
 step "its health names the cause" within 30 health_has node2 '^problem: .* needs a second path'
 step "node2 has two paths" detour del
-step "transition-delay was only offered" not has_delay
+step "transition-delay is set" has_delay
 
 step "the links of node1 are pulled" cables down node1 0 1
 sleep 12
@@ -73,4 +73,5 @@ step "node2 has no sbd" forget_sbd node2
 
 switch_to default 3000 3600 2250
 step "the keys of fast-patient are gone" not names_consensus
+step "the delay is removed" on node1 crm_attribute --name transition-delay --delete
 step "qarbd was not restarted" test "$pids" = "$(main_pid node1 && main_pid node2)"

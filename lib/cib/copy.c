@@ -1,0 +1,206 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cib/copy.h"
+
+#include <stdio.h>
+
+#include "cib/scheduler/score.h"
+
+/* For times that are rounded to seconds, a monitor that begins late, and the way of a score into
+ * the CIB. */
+enum { CIBCOPY_SLACK_S = 5 };
+
+/* What the history of one instance has recorded. Each member may be nullptr. */
+struct record {
+	const xmlNode *history;
+	const xmlNode *pending;
+	const xmlNode *change;	/* the newest operation that does not recur, such as the start */
+	const xmlNode *monitor; /* the most frequent recurring one that has begun after it */
+};
+
+static struct cibcopy not_ready(enum cibcopy_state state, const char *reason)
+{
+	struct cibcopy copy = { .state = state };
+
+	(void)snprintf(copy.reason, sizeof(copy.reason), "%s", reason);
+	return copy;
+}
+
+static long long number(const xmlNode *op, const char *attribute)
+{
+	return cibvalue_number(cibxml_attribute(op, attribute), 0);
+}
+
+static const xmlNode *history_of(const struct cibservices_cluster *c, const xmlNode *state,
+				 const xmlNode *rsc)
+{
+	const xmlNode *found = nullptr;
+
+	/* A unique clone has a history for each of its instances, also for those that only were
+	 * probed here. */
+	for (CIBXML_EACH(history, cibservices_histories(state), "lrm_resource")) {
+		char guest[CIBSERVICES_ID_SIZE];
+		bool standby;
+
+		if (cibservices_resource(c, cibxml_id(history), guest) != rsc)
+			continue;
+		if (found == nullptr || cibservices_role(c, rsc, history, &standby) != ROLE_STOPPED)
+			found = history;
+	}
+	return found;
+}
+
+static struct record record_of(const struct cibservices_cluster *c, const xmlNode *state,
+			       const xmlNode *rsc)
+{
+	struct record r = { .history = history_of(c, state, rsc) };
+
+	for (CIBXML_EACH(op, r.history, "lrm_rsc_op")) {
+		if (number(op, "interval") != 0 || cibxml_has(op, "operation", "notify"))
+			continue;
+		if (cibservices_pending(op))
+			r.pending = op;
+		else if (number(op, "call-id") >= number(r.change, "call-id"))
+			r.change = op;
+	}
+	for (CIBXML_EACH(op, r.history, "lrm_rsc_op")) {
+		if (number(op, "interval") == 0)
+			continue;
+		if (cibservices_pending(op) && r.pending == nullptr)
+			r.pending = op;
+		if (cibservices_pending(op) || number(op, "call-id") < number(r.change, "call-id"))
+			continue;
+		if (r.monitor == nullptr || number(op, "interval") < number(r.monitor, "interval"))
+			r.monitor = op;
+	}
+	return r;
+}
+
+/* last-rc-change of an operation that does not recur is the time at which it began. */
+static long long end_s(const xmlNode *op)
+{
+	return number(op, "last-rc-change") + number(op, "exec-time") / 1000;
+}
+
+/* A DC begins a transition only when the operations of the previous one have ended. So this needs
+ * no clock. A key is ACTION:TRANSITION:EXPECTED:UUID, and each DC has its own UUID. */
+static bool is_in_later_transition(const xmlNode *op, const xmlNode *earlier)
+{
+	const char *a = cibxml_attribute(op, "transition-key");
+	const char *b = cibxml_attribute(earlier, "transition-key");
+
+	if (a == nullptr || b == nullptr || strchr(a, ':') == nullptr || strchr(b, ':') == nullptr)
+		return false;
+	return strcmp(strrchr(a, ':'), strrchr(b, ':')) == 0 &&
+	       cibvalue_number(strchr(a, ':') + 1, 0) > cibvalue_number(strchr(b, ':') + 1, 0);
+}
+
+/* Some agents score a copy in its own monitor, which first runs right after the start. Others do
+ * that in the monitor of the primary. Pacemaker records only the first run of a monitor, so a later
+ * one shows only by the time that has passed without a failure. */
+static bool is_confirmed(const struct record *copy, const struct record *primary, time_t read_at)
+{
+	long long wait_s = CIBCOPY_SLACK_S;
+
+	if (primary->pending != nullptr)
+		return false;
+	if (primary->monitor == nullptr)
+		return read_at >= end_s(copy->change) + wait_s &&
+		       read_at >= end_s(primary->change) + wait_s;
+	if (copy->monitor != nullptr && is_in_later_transition(primary->monitor, copy->change))
+		return true;
+	/* A monitor that was running at the start must end, and then a whole one must run. */
+	wait_s += number(primary->monitor, "interval") / 1000;
+	wait_s += 2 * number(primary->monitor, "exec-time") / 1000;
+	return read_at >= end_s(copy->change) + wait_s;
+}
+
+static struct cibcopy unconfirmed(const struct record *copy, time_t read_at)
+{
+	long long ago_s = read_at - end_s(copy->change);
+	const char *event = "started";
+	char reason[CIBCOPY_REASON_SIZE];
+
+	if (cibxml_has(copy->change, "operation", "demote"))
+		event = "was demoted";
+	else if (cibxml_has(copy->change, "operation", "monitor"))
+		event = "was probed";
+	if (ago_s < -CIBCOPY_SLACK_S)
+		return not_ready(CIBCOPY_UNCONFIRMED,
+				 "it is not confirmed yet, and its node's clock is or was ahead");
+	(void)snprintf(reason, sizeof(reason), "it %s %lld s ago, and is not confirmed yet", event,
+		       ago_s > 0 ? ago_s : 0);
+	return not_ready(CIBCOPY_UNCONFIRMED, reason);
+}
+
+static const char *activity(const xmlNode *pending)
+{
+	if (cibxml_has(pending, "operation", "start"))
+		return "it is starting";
+	if (cibxml_has(pending, "operation", "stop"))
+		return "it is stopping";
+	if (cibxml_has(pending, "operation", "monitor"))
+		return "its first monitor has not ended";
+	return "it is changing its role or its parameters";
+}
+
+/* cibservices_role() takes a probe that has failed for a stopped resource. */
+static bool probe_has_failed(const struct record *r)
+{
+	return cibxml_has(r->change, "operation", "monitor") &&
+	       number(r->change, "rc-code") != OCF_STOPPED;
+}
+
+/* If the primary has no score either, then constraints decide. */
+static bool lacks_score(const struct cibservices_cluster *c, const struct cibinstance *primary,
+			int score)
+{
+	return score < 0 && !cibscore_comes_late(c, primary->rsc) &&
+	       cibservices_score(c, primary->state, cibxml_id(primary->rsc)) >= 0;
+}
+
+static bool is_stale(const struct cibrunning *live, const xmlNode *state, const xmlNode *rsc)
+{
+	for (CIBRUNNING_EACH(i, live))
+		if (i->rsc == rsc && i->state == state && i->stale)
+			return true;
+	return false;
+}
+
+struct cibcopy cibcopy_judge(const struct cibrunning *live, const struct cibinstance *primary,
+			     const char *node, time_t read_at)
+{
+	const struct cibservices_cluster *c = &live->c;
+	const xmlNode *rsc = primary->rsc;
+	const xmlNode *state = cibservices_child_with(c->status, "node_state", "uname", node);
+	const struct record copy = record_of(c, state, rsc);
+	const struct record leader = record_of(c, primary->state, rsc);
+	bool standby;
+	enum role role = cibservices_role(c, rsc, copy.history, &standby);
+
+	/* A single instance has no copy that could fall behind. It starts where it is promoted. */
+	if (role == ROLE_STOPPED && cibscore_copy_count(c, rsc) == 1)
+		return (struct cibcopy){ .state = CIBCOPY_READY };
+	if (role == ROLE_FAILED)
+		return not_ready(CIBCOPY_FAILED, "it has failed");
+	if (role == ROLE_STOPPED && probe_has_failed(&copy))
+		return not_ready(CIBCOPY_FAILED, "its probe has failed");
+	if (copy.pending != nullptr)
+		return not_ready(CIBCOPY_BUSY, activity(copy.pending));
+	if (role == ROLE_STOPPED)
+		return not_ready(CIBCOPY_STOPPED, "it is not running");
+	if (lacks_score(c, primary, cibservices_score(c, state, cibxml_id(rsc))))
+		return not_ready(CIBCOPY_UNSCORED, "it has no score that allows its promotion");
+	if (is_stale(live, state, rsc))
+		return not_ready(CIBCOPY_STALE, "it is not connected, or not up to date");
+	if (!is_confirmed(&copy, &leader, read_at))
+		return unconfirmed(&copy, read_at);
+	return (struct cibcopy){ .state = CIBCOPY_READY };
+}
+
+const struct cibinstance *cibcopy_primary(const struct cibrunning *live, const char *id)
+{
+	for (CIBRUNNING_EACH(i, live))
+		if (i->role == ROLE_PROMOTED && cibxml_has(i->rsc, "id", id))
+			return i;
+	return nullptr;
+}

@@ -1,0 +1,218 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * cold_start with a qnetd, which remembers nothing (qnetd-protocol.md#the-heir-and-the-last-node).
+ * With promoted roles, a lone node asks for the vote only if it knows that its peer has not served
+ * after it. It knows that
+ *
+ *  - as an heir: both Pacemakers ran in a common ring, and it has had no boot and no refusal since;
+ *  - as the last node: its peer is no heir. Only that is recorded for the next boot.
+ */
+#include "pair/rules.h"
+
+#include "model/weight.h"
+
+enum {
+	LOGIN_AWAITED_MS = 5000,
+	REMOVAL_AWAITED_MS = 10000,
+};
+
+static bool is_primary(const struct pair *p)
+{
+	return p->quorate && p->bridge.weight >= WEIGHT_PROMOTED;
+}
+
+/* Release 1.1.0 sends no flags. */
+static bool peer_is_primary(const struct pair_hello *its)
+{
+	return (its->flags & HELLO_PRIMARY) != 0 || its->weight >= WEIGHT_PROMOTED;
+}
+
+static bool peer_runs_pacemaker(const struct pair_hello *its)
+{
+	return (its->flags & HELLO_NO_PACEMAKER) == 0 && !unable_ends_pacemaker(its->unable);
+}
+
+static bool runs_pacemaker(const struct pair *p)
+{
+	return bridge_facts_run_pacemaker(&p->bridge, p->unable, p->now_ms - p->start_ms);
+}
+
+static bool is_last(const struct pair *p)
+{
+	if (p->last.record == RECORD_AS_IT_IS)
+		return p->bridge.recorded_last;
+	return p->last.record == RECORD_WRITE;
+}
+
+/* The peer must become no heir while the record may outlast a power cut. But a record that cannot
+ * be removed, as on a read-only disk, must not cost the next failover. */
+static bool claims_to_be_last(const struct pair *p)
+{
+	bool removal_has_failed = p->now_ms >= p->last.removal_until_ms &&
+				  RULE(a_record_that_stays_is_disowned);
+
+	if (is_last(p))
+		return true;
+	return p->bridge.recorded_last && !removal_has_failed && RULE(a_record_goes_first);
+}
+
+static bool is_heir(const struct pair *p)
+{
+	return p->now_ms < p->last.heir.until_ms &&
+	       (p->last.heir.host_life == p->host_life || !RULE(an_heir_ends_with_corosync));
+}
+
+static void inherit_until(struct pair *p, uint64_t until_ms)
+{
+	p->last.heir = (struct pair_heir){ until_ms, p->host_life };
+	p->last.outdated = false;
+}
+
+/* Alone and without the vote, an heir can only hope that its peer has not served. */
+static void inherit(struct pair *p)
+{
+	inherit_until(p,
+		      RULE(an_heir_without_the_vote_ends) ? p->now_ms + COLD_WAIT_MS : UINT64_MAX);
+}
+
+static void give_way(struct pair *p)
+{
+	p->last.heir.until_ms = 0;
+	p->last.was_primary = false;
+	p->last.outdated = true;
+	p->last.record = RECORD_REMOVE;
+}
+
+bool last_would_wait(const struct pair *p)
+{
+	if (p->policy.cold_start == COLD_START_ANY || !p->bridge.has_roles)
+		return false;
+	return !is_heir(p) && !is_last(p) && RULE(a_lone_node_must_know);
+}
+
+bool last_bars(const struct pair *p)
+{
+	return is_alone(p) && last_would_wait(p);
+}
+
+uint8_t last_hello_flags(const struct pair *p)
+{
+	return (uint8_t)((claims_to_be_last(p) ? HELLO_LAST : 0) |
+			 (runs_pacemaker(p) ? 0 : HELLO_NO_PACEMAKER) |
+			 (is_primary(p) ? HELLO_PRIMARY : 0) |
+			 (last_would_wait(p) ? HELLO_WOULD_WAIT : 0));
+}
+
+void last_overrule(struct pair *p)
+{
+	if (!last_bars(p))
+		return;
+	p->last.login_until_ms = p->now_ms + LOGIN_AWAITED_MS;
+	inherit(p);
+}
+
+static void follow_heir(struct pair *p, const struct pair_hello *its)
+{
+	/* One Pacemaker alone starts nothing beside a member, so no data has been copied. */
+	bool both_run = runs_pacemaker(p) && peer_runs_pacemaker(its);
+	/* A Pacemaker that shuts down hands its services to one that has joined. */
+	bool takes = runs_pacemaker(p) && its->unable == UNABLE_SHUTDOWN &&
+		     RULE(a_handover_makes_an_heir);
+
+	if (is_primary(p) && RULE(a_primary_is_an_heir))
+		inherit(p);
+	else if ((its->flags & HELLO_LAST) != 0 && RULE(the_last_node_has_no_heir))
+		give_way(p);
+	else if (both_run || takes || !RULE(an_heir_needs_both_pacemakers))
+		inherit(p);
+}
+
+static void follow_record(struct pair *p, const struct pair_hello *its)
+{
+	bool hands_over = p->unable == UNABLE_SHUTDOWN && RULE(a_handover_ends_the_record);
+
+	if (peer_is_primary(its) && !is_primary(p))
+		p->last.was_primary = false;
+	if (peer_is_primary(its) || (peer_runs_pacemaker(its) && (runs_pacemaker(p) || hands_over)))
+		p->last.record = RECORD_REMOVE;
+	else if (p->last.was_primary && unable_ends_pacemaker(its->unable) &&
+		 RULE(the_primary_is_last_after_a_stop))
+		p->last.record = RECORD_WRITE;
+}
+
+static void run_together(struct pair *p)
+{
+	p->last.login_until_ms = 0;
+	/* corosync-qdevice takes the vote whenever it can. */
+	if (beside_stock(p))
+		p->last.record = RECORD_REMOVE;
+	if (is_heir(p) || beside_stock(p))
+		inherit(p);
+	if (!ring_same(&p->peer.hello.ring, &p->view.ring))
+		return;
+	follow_heir(p, &p->peer.hello);
+	follow_record(p, &p->peer.hello);
+}
+
+/* Until it is fenced, a peer that is cut off from everything is still an heir. And a standby that
+ * cannot fence is never promoted. */
+static bool has_replaced_peer(const struct pair *p)
+{
+	if (p->last.was_primary && !RULE(a_primary_fences_before_it_is_last))
+		return true;
+	if (!p->last.was_primary && !RULE(the_vote_alone_makes_no_last_node))
+		return true;
+	if (!p->last.was_primary && (!runs_pacemaker(p) || !RULE(a_successor_is_last)))
+		return false;
+	return p->peer.fenced || unable_ends_pacemaker(p->peer.hello.unable) ||
+	       !p->bridge.fences_first || !p->bridge.connected || decree_votes(&p->decree);
+}
+
+static void run_alone(struct pair *p)
+{
+	bool votes = p->now_ms < p->lease.vote_until_ms || decree_votes(&p->decree);
+
+	if (p->link.refused && !p->quorate && RULE(a_refusal_ends_an_heir)) {
+		give_way(p);
+		return;
+	}
+	/* A daemon of release 1.1.0 leaves no heir, and has the vote while its Pacemaker waits. */
+	if ((votes && is_heir(p)) || (p->held && runs_pacemaker(p)) || decree_votes(&p->decree))
+		inherit(p);
+	/* The peer would have fenced this node before it served. */
+	if (is_heir(p) && p->last.was_primary && p->bridge.fences_first &&
+	    RULE(a_primary_stays_an_heir))
+		inherit_until(p, UINT64_MAX);
+	if (votes && is_heir(p) && p->bridge.has_roles && has_replaced_peer(p))
+		p->last.record = RECORD_WRITE;
+}
+
+/* It need not fence a node whose Pacemaker has stopped. */
+static bool peer_may_go_on(const struct pair *p)
+{
+	bool is_overruled = p->last.login_until_ms != 0;
+
+	return unable_ends_pacemaker(p->unable) && !p->held && !is_overruled;
+}
+
+void last_run(struct pair *p)
+{
+	struct pair_last *l = &p->last;
+
+	if (l->record != RECORD_REMOVE)
+		l->removal_until_ms = p->now_ms + REMOVAL_AWAITED_MS;
+	l->was_primary = l->was_primary || is_primary(p);
+	if (is_together(p))
+		run_together(p);
+	else if (is_alone(p))
+		run_alone(p);
+	if (peer_may_go_on(p) && RULE(an_heir_ends_with_pacemaker))
+		l->heir.until_ms = 0;
+	if (last_bars(p))
+		silence_end(p);
+	wake_at(p, p->start_ms + BRIDGE_AWAITED_MS);
+	wake_at(p, l->heir.until_ms);
+	wake_at(p, l->login_until_ms);
+	if (l->record == RECORD_REMOVE)
+		wake_at(p, l->removal_until_ms);
+}

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * With promoted roles, the last step of Pacemaker's start holds it back (pacemaker.md#the-hold).
+ *
+ * Without quorum, Pacemaker can only stop what it finds. A database that has crashed fails that
+ * stop, so its node would fence itself at each boot. And a Pacemaker fences each member whose own
+ * Pacemaker is late, and then promotes a standby that may lack that member's commits.
+ */
+#ifndef QARB_RULES_HOLD_H
+#define QARB_RULES_HOLD_H
+
+#include "model/report/status.h"
+
+enum hold_reason {
+	HOLD_NONE = 0,
+	HOLD_QUORUM,
+	HOLD_MISSING, /* a node outside the ring may have newer data */
+	HOLD_MEMBERS, /* so may a member whose Pacemaker is not about to start */
+	HOLD_NEWER,   /* likewise, and this node is known to have older data */
+};
+
+struct hold_facts {
+	uint64_t now_ms;
+	const struct arb_status *status; /* nullptr: qarbd does not answer */
+	uint32_t node_count;		 /* in the node list */
+	struct members held;		 /* the other nodes that are at this step */
+	bool pacemaker_runs;		 /* on another member */
+};
+
+struct hold {
+	uint64_t answered_ms; /* the last status of qarbd, or the start */
+	uint64_t since_ms;    /* since when this node has quorum in `ring` */
+	struct ring_id ring;
+};
+
+struct hold hold_begin(uint64_t now_ms);
+enum hold_reason hold_look(struct hold *h, const struct hold_facts *f);
+
+#endif

@@ -1,0 +1,240 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * data: the copies, and the judge "no commit is lost". It knows no rule of qarb. A promotion may
+ * lose a batch only for a cost or a limit of safety.md, which find_excuse() lists.
+ */
+#include "base/check.h"
+#include "tests/sim/data/data.h"
+
+enum {
+	CATCH_UP_MS = 2000,
+	REMOVAL_MS = 7000,
+	/* Clocks drift, and corosync needs some seconds to notice a change. */
+	FIVE_MINUTES_LEAST_MS = 280000,
+	FIVE_MINUTES_MOST_MS = 330000,
+	OUTAGE_MS = 90000, /* without the arbiter for so long, a node could see nobody return */
+};
+
+uint32_t commits_newest(const struct data *d, uint32_t set)
+{
+	for (uint32_t n = d->commits.count; n-- > 0;)
+		if ((d->commits.batch[n].holders & set) != 0)
+			set &= d->commits.batch[n].holders;
+	return (uint32_t)__builtin_ctz(set);
+}
+
+bool commits_replicate(const struct data *d, uint32_t primary, uint32_t standby)
+{
+	const struct machine *m = &d->machine[standby];
+
+	return m->role == ROLE_STANDBY && d->now_ms >= m->role_ms + CATCH_UP_MS &&
+	       machines_can_talk(d, primary, standby) && !has(d, standby, LAGGING);
+}
+
+void commits_declare(struct data *d, uint32_t i)
+{
+	for (uint32_t n = 0; n < d->commits.count; n++)
+		d->commits.batch[n].lack[i].declared = true;
+}
+
+/* returns: the cost or limit by which node i may go on without this batch, or nullptr. */
+static const char *find_excuse(const struct data *d, const struct batch *b, uint32_t i)
+{
+	const struct lack *l = &b->lack[i];
+
+	if (l->declared)
+		return "qarbctl alone";
+	if (b->by_previous || d->machine[i].view.is_previous)
+		return "the previous release";
+	if ((d->commits.stale & bit_of(i)) != 0)
+		return "a known fault: its record could not be removed";
+	if (l->met && l->has_run_on)
+		return "asynchronous: a failover";
+	if (l->came_first)
+		return "asynchronous: the standby has run all the time";
+	if (host_has_qnetd && l->was_cut_off && d->commits.cut_ms[i] >= b->begin_ms)
+		return "asynchronous: the standby was cut off from everything";
+	if (!host_has_qnetd && l->met && l->alone_ms != 0 &&
+	    d->now_ms >= l->alone_ms + FIVE_MINUTES_LEAST_MS)
+		return "newest-data: the primary has not returned in time";
+	if (l->met && l->has_waited)
+		return "newest-data: its Pacemaker has not started in time";
+	return nullptr;
+}
+
+static void remove_batches(struct data *d, bool (*goes)(const struct data *, const struct batch *))
+{
+	struct commits *c = &d->commits;
+	uint32_t kept = 0;
+
+	for (uint32_t n = 0; n < c->count; n++)
+		if (!goes(d, &c->batch[n]))
+			c->batch[kept++] = c->batch[n];
+	c->count = kept;
+}
+
+static bool is_everywhere(const struct data *d, const struct batch *b)
+{
+	return b->holders == machines_all(d);
+}
+
+static bool is_lost(const struct data *d, const struct batch *b)
+{
+	return (b->holders & pacemaker_primaries(d)) == 0;
+}
+
+/* From the moment at which Pacemaker may promote, a crash does not take the failover back. */
+static void excuse_failover(struct data *d, struct batch *b, uint32_t i)
+{
+	const struct machine *m = &d->machine[i];
+	bool needs_no_fence_device = !d->fences_first && m->view.quorate &&
+				     m->pacemaker >= PACEMAKER_STARTED &&
+				     (m->view.members & b->holders) == 0;
+	const char *excuse;
+
+	if (b->may_be_lost ||
+	    (machines_ring(d, i) & b->holders & machines_with(d, PACEMAKER_JOINED) &
+	     ~machines_with(d, PACEMAKER_STOPPING)) != 0)
+		return;
+	if (!pacemaker_may_promote(d, i) && !needs_no_fence_device)
+		return;
+	excuse = find_excuse(d, b, i);
+	b->may_be_lost = excuse != nullptr;
+	if (excuse != nullptr)
+		data_say(d, i, "may lose the commits since %u (%s)", (unsigned)b->begin_ms, excuse);
+}
+
+void commits_promote(struct data *d, uint32_t i)
+{
+	for (uint32_t n = 0; n < d->commits.count; n++) {
+		const struct batch *b = &d->commits.batch[n];
+
+		if ((b->holders & bit_of(i)) == 0 && !b->may_be_lost)
+			data_blame(d,
+				   "commits are lost: node %u lacks those of node %u since %u, %s",
+				   i + 1, b->writer + 1, (unsigned)b->begin_ms,
+				   b->lack[i].met ? "when it lagged" : "when it was away");
+	}
+	remove_batches(d, is_lost);
+}
+
+static void watch_lack(struct data *d, struct batch *b, uint32_t i)
+{
+	const struct machine *m = &d->machine[i];
+	struct lack *l = &b->lack[i];
+	bool runs = m->pacemaker >= PACEMAKER_STARTED;
+	uint32_t holders_in_ring = machines_ring(d, i) & b->holders;
+	uint64_t held_ms;
+
+	if (runs && (holders_in_ring & machines_with(d, PACEMAKER_STARTED)) != 0)
+		l->met = l->has_run_on = true;
+	l->ran_apart |= runs && (m->has_met & b->holders) != 0 &&
+			(m->view.members & b->holders) == 0;
+	l->came_first = l->ran_apart && (l->came_first || holders_in_ring != 0);
+	if (!runs)
+		l->has_run_on = l->ran_apart = l->came_first = l->was_cut_off = false;
+	held_ms = track(d, &l->held_ms, m->pacemaker == PACEMAKER_HELD && holders_in_ring != 0);
+	if (!runs)
+		l->has_waited = held_ms >= FIVE_MINUTES_LEAST_MS;
+	(void)track(d, &l->alone_ms,
+		    m->view.corosync && holders_in_ring == 0 &&
+			    (m->view.quorate || d->now_ms < d->commits.reach_ms[i] + OUTAGE_MS));
+}
+
+/* Until corosync notices a cut, the primary takes the other side for unchanged. */
+static uint32_t seems_beside(struct data *d, uint32_t primary)
+{
+	uint32_t *running = &d->commits.seen_running;
+
+	for (EACH_NODE(i, d))
+		if (machines_can_talk(d, primary, i))
+			*running = (*running & ~bit_of(i)) |
+				   (machines_with(d, PACEMAKER_STARTED) & bit_of(i));
+	return d->machine[primary].view.members & *running;
+}
+
+static void acknowledge(struct data *d, uint32_t primary)
+{
+	struct commits *c = &d->commits;
+	struct batch *newest = c->count != 0 ? &c->batch[c->count - 1] : nullptr;
+	struct batch b = {
+		.writer = primary,
+		.holders = bit_of(primary),
+		.beside = seems_beside(d, primary),
+		.begin_ms = d->now_ms,
+		.by_previous = d->machine[primary].view.is_previous,
+	};
+	uint32_t changed = 0;
+
+	for (EACH_NODE(i, d)) {
+		bool was_beside = (b.beside & bit_of(i)) != 0;
+
+		if (commits_replicate(d, primary, i))
+			b.holders |= bit_of(i);
+		if (was_beside)
+			c->beside_ms[i] = d->now_ms;
+		b.lack[i].met = b.lack[i].has_run_on = was_beside;
+		b.lack[i].was_cut_off = d->machine[i].pacemaker_ms <= c->beside_ms[i] &&
+					d->now_ms < c->beside_ms[i] + FIVE_MINUTES_MOST_MS;
+		if (newest != nullptr && !b.lack[i].was_cut_off && newest->lack[i].was_cut_off)
+			changed |= bit_of(i);
+	}
+	if (newest != nullptr && newest->writer == primary && newest->beside == b.beside &&
+	    newest->holders == b.holders && newest->begin_ms >= d->machine[primary].role_ms &&
+	    changed == 0)
+		return;
+	CHECK(c->count < DATA_BATCHES_MAX);
+	c->batch[c->count++] = b;
+}
+
+static void replicate(struct data *d, uint32_t primary)
+{
+	for (EACH_NODE(i, d)) {
+		if (!commits_replicate(d, primary, i))
+			continue;
+		d->machine[i].was_replaced = false;
+		for (uint32_t n = 0; n < d->commits.count; n++)
+			if ((d->commits.batch[n].holders & bit_of(primary)) != 0)
+				d->commits.batch[n].holders |= bit_of(i);
+	}
+}
+
+/* A node with a read-only disk cannot record that its peer has come back. */
+static void watch_record(struct data *d, uint32_t i)
+{
+	struct commits *c = &d->commits;
+	bool is_together = (machines_ring(d, i) & machines_with(d, PACEMAKER_STARTED)) ==
+			   machines_all(d);
+
+	if (track(d, &c->read_only_ms[i], host_has_qnetd && is_together && has(d, i, READ_ONLY)) >=
+	    REMOVAL_MS)
+		c->stale |= bit_of(i);
+	else if (commits_replicate(d, d->last_primary, i) && !has(d, i, READ_ONLY))
+		c->stale &= ~bit_of(i);
+}
+
+void commits_run(struct data *d)
+{
+	struct commits *c = &d->commits;
+
+	for (EACH_NODE(i, d)) {
+		if (machines_reach_arbiter(d, i))
+			c->reach_ms[i] = d->now_ms;
+		else
+			c->cut_ms[i] = d->now_ms;
+		watch_record(d, i);
+		if (d->machine[i].role != ROLE_PRIMARY)
+			continue;
+		acknowledge(d, i);
+		replicate(d, i);
+	}
+	remove_batches(d, is_everywhere);
+	for (struct batch *b = c->batch; b < c->batch + c->count; b++) {
+		for (EACH_NODE(i, d)) {
+			if ((b->holders & bit_of(i)) != 0)
+				continue;
+			watch_lack(d, b, i);
+			excuse_failover(d, b, i);
+		}
+	}
+}

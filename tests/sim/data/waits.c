@@ -1,0 +1,180 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * data: the judge "no node waits needlessly". It knows no rule of qarb, only who has the right to
+ * serve by the cost `newest-data`: the primary, a standby that replicated until its primary died,
+ * and a node that has been the last one.
+ */
+#include "tests/sim/data/data.h"
+
+enum {
+	SETTLED_MS = 15000,    /* a standby has joined for so long */
+	RECORDED_MS = 3000,    /* a node has been the last one for so long */
+	BLIND_MS = 200000,     /* a qnetd returns in time for the standby */
+	PATIENCE_MS = 180000,  /* for a lease, dc-deadtime, a fencing and a promotion */
+	LONG_WAIT_MS = 490000, /* the same after five minutes */
+	JOINING_MS = 30000,
+};
+
+static uint32_t powered(const struct data *d)
+{
+	uint32_t set = 0;
+
+	for (EACH_NODE(i, d))
+		set |= d->machine[i].view.corosync ? bit_of(i) : 0;
+	return set;
+}
+
+static bool has_quorum_without(const struct data *d, uint32_t i)
+{
+	for (EACH_NODE(k, d))
+		if (d->machine[k].view.quorate && (d->machine[k].view.members & bit_of(i)) == 0)
+			return true;
+	return false;
+}
+
+/* Either side may win a split. But a primary that is cut off from everything cannot. */
+static bool is_in_contest(const struct data *d, uint32_t i)
+{
+	for (EACH_NODE(k, d))
+		if (d->machine[i].view.corosync && (powered(d) & bit_of(k)) != 0 &&
+		    !machines_can_talk(d, i, k) && !has(d, k, CUT_OFF))
+			return true;
+	return false;
+}
+
+static bool is_successor(const struct data *d, uint32_t primary, uint32_t i)
+{
+	const struct machine *m = &d->machine[i], *p = &d->machine[primary];
+
+	if (m->pacemaker != PACEMAKER_JOINED || (machines_ring(d, primary) & bit_of(i)) == 0 ||
+	    !machines_can_talk(d, primary, i))
+		return false;
+	if (p->pacemaker == PACEMAKER_STOPPING && !has(d, primary, READ_ONLY))
+		return d->right[i].quiet_ms <= m->pacemaker_ms &&
+		       m->pacemaker_ms <= p->pacemaker_ms;
+	return commits_replicate(d, primary, i) &&
+	       d->now_ms >= max_u64(m->role_ms, d->right[i].quiet_ms) + SETTLED_MS;
+}
+
+static void follow_primary(struct data *d, uint32_t primary)
+{
+	const struct machine *p = &d->machine[primary];
+
+	for (EACH_NODE(i, d)) {
+		struct right *r = &d->right[i];
+
+		if (i == primary) {
+			r->now = r->was_primary = true;
+			continue;
+		}
+		if (is_successor(d, primary, i))
+			r->now = true;
+		else if ((p->view.members & bit_of(i)) == 0)
+			r->now = false;
+		r->was_primary = r->after_boot = false;
+		r->after_wait = r->now;
+	}
+}
+
+/* With a qnetd, a node must have had the time to record that it is the last one. */
+static void follow_last(struct data *d, uint32_t i)
+{
+	const struct machine *m = &d->machine[i];
+	struct right *r = &d->right[i];
+	uint32_t others = m->view.members & ~bit_of(i);
+	bool serves_alone = others == 0 && r->now && m->pacemaker == PACEMAKER_JOINED &&
+			    pacemaker_may_promote(d, i);
+	bool peer_has_stopped = others != 0 && r->was_primary &&
+				(others & machines_with(d, PACEMAKER_HELD)) == 0 &&
+				machines_ring(d, i) == m->view.members &&
+				has(d, 1 - i, NO_PACEMAKER) && !has(d, 1 - i, ISOLATED) &&
+				!has(d, i, ISOLATED) && d->machine[1 - i].unable == UNABLE_STOPPED;
+	bool can_record = m->view.daemon && !has(d, i, READ_ONLY) && r->quiet_ms <= m->pacemaker_ms;
+
+	if ((others & machines_with(d, PACEMAKER_STARTED)) != 0)
+		r->after_boot = false;
+	if (track(d, &r->last_ms, (serves_alone || peer_has_stopped) && can_record) >= RECORDED_MS)
+		r->after_boot = true;
+}
+
+static void follow_node(struct data *d, uint32_t i)
+{
+	const struct machine *m = &d->machine[i];
+	struct right *r = &d->right[i];
+	bool is_blind = !m->view.quorate &&
+			!(r->was_primary && d->fences_first && r->quiet_ms <= m->role_ms);
+
+	if (!m->view.corosync && host_has_qnetd)
+		r->was_primary = false;
+	if (host_has_qnetd)
+		follow_last(d, i);
+	else if (r->was_primary && m->role == ROLE_PRIMARY && machines_reach_arbiter(d, i))
+		r->after_boot = true;
+	if (m->pacemaker != PACEMAKER_JOINED)
+		r->now = false;
+	if (m->pacemaker == PACEMAKER_STOPPING)
+		r->after_wait = false;
+	if (track(d, &r->blind_ms, is_blind) > BLIND_MS && host_has_qnetd)
+		r->now = false;
+	if (has_quorum_without(d, i) || is_in_contest(d, i))
+		r->now = r->after_boot = r->after_wait = false;
+}
+
+static void judge_node(struct data *d, uint32_t i)
+{
+	const struct machine *m = &d->machine[i];
+	struct right *r = &d->right[i];
+	uint32_t partition = 0;
+	bool is_able = m->pacemaker >= PACEMAKER_HELD && m->pacemaker != PACEMAKER_STOPPING &&
+		       machines_reach_arbiter(d, i) && !has(d, 0, NO_FENCING) &&
+		       pacemaker_primaries(d) == 0;
+	bool has_right = r->now || (r->after_boot && !d->has_previous);
+	bool may_wait = r->after_wait && !host_has_qnetd && !d->has_previous;
+
+	for (EACH_NODE(k, d))
+		partition |= machines_can_talk(d, i, k) ? bit_of(k) : 0;
+	if (partition != r->partition || (partition != machines_all(d) && d->nodes > 2))
+		is_able = false;
+	r->partition = partition;
+	if (track(d, &r->ready_ms,
+		  is_able && has_right && (partition & ~machines_with(d, PACEMAKER_HELD)) == 0) >
+	    PATIENCE_MS)
+		data_blame(d, "a node waits needlessly: node %u has the newest data", i + 1);
+	if (track(d, &r->able_ms, is_able && (has_right || may_wait)) > LONG_WAIT_MS)
+		data_blame(d, "a node waits needlessly: node %u has waited for five minutes",
+			   i + 1);
+	if (track(d, &r->behind_ms,
+		  m->pacemaker == PACEMAKER_HELD && m->view.quorate && m->view.daemon &&
+			  (partition & machines_with(d, PACEMAKER_STARTED)) != 0) > JOINING_MS)
+		data_blame(d, "a node waits needlessly: node %u is held beside a Pacemaker", i + 1);
+}
+
+static void judge_whole_cluster(struct data *d)
+{
+	bool is_ready = machines_with(d, PACEMAKER_HELD) == machines_all(d) &&
+			machines_with(d, PACEMAKER_STOPPING) == 0 && !has(d, 0, NO_FENCING);
+
+	for (EACH_NODE(i, d))
+		is_ready = is_ready && machines_can_talk(d, 0, i) && machines_reach_arbiter(d, i);
+	if (track(d, &d->whole_ms, is_ready && pacemaker_primaries(d) == 0) > PATIENCE_MS)
+		data_blame(d, "a node waits needlessly: all nodes are up");
+}
+
+void waits_run(struct data *d)
+{
+	bool is_disturbed = false;
+
+	for (EACH_NODE(i, d))
+		is_disturbed |= has(d, i, NO_BRIDGE) || has(d, i, NO_DAEMON);
+	for (EACH_NODE(i, d)) {
+		if (is_disturbed)
+			d->right[i].quiet_ms = d->now_ms + SECOND_MS;
+		if (d->machine[i].role == ROLE_PRIMARY)
+			follow_primary(d, i);
+	}
+	for (EACH_NODE(i, d)) {
+		follow_node(d, i);
+		judge_node(d, i);
+	}
+	judge_whole_cluster(d);
+}
