@@ -95,10 +95,13 @@ bool last_bars(const struct pair *p)
 	return is_alone(p) && last_would_wait(p);
 }
 
+/* Each change of a flag costs a hello, and only promoted roles need them. */
 uint8_t last_hello_flags(const struct pair *p)
 {
+	bool lacks_pacemaker = p->bridge.has_roles && !runs_pacemaker(p);
+
 	return (uint8_t)((claims_to_be_last(p) ? HELLO_LAST : 0) |
-			 (runs_pacemaker(p) ? 0 : HELLO_NO_PACEMAKER) |
+			 (lacks_pacemaker ? HELLO_NO_PACEMAKER : 0) |
 			 (is_primary(p) ? HELLO_PRIMARY : 0) |
 			 (last_would_wait(p) ? HELLO_WOULD_WAIT : 0));
 }
