@@ -57,57 +57,39 @@ static void a_reload_with_any_ends_the_wait(void **)
 	free(l);
 }
 
-/* Both nodes lose power, and node 2 boots alone.  returns: the primary that it reports. */
-static uint32_t boot_second_node(struct lab *l, uint64_t host_life, uint64_t ring)
+/* Node 1 has that weight. Both nodes lose power, and node 2 boots alone.
+ * returns: the seconds until it has the vote. */
+static uint32_t boot_second_node(uint32_t weight, bool has_roles)
 {
 	static const uint32_t second[] = { 2 };
-	static struct arb_status s;
-
-	l->node[0].up = false;
-	lab_start(l, 1, host_life);
-	lab_view(l, 1, ring, second, 1);
-	for (int i = 0; i < 600 && (i < 10 || l->node[1].last_poll != ANSWER_YES); i++) {
-		lab_run(l, 100);
-		arb_report(&l->node[1].arb, l->now_ms, &s);
-		if (s.adopt_at_ms != 0)
-			assert_int_not_equal(s.reason, REASON_NO_ARBITER);
-	}
-	assert_int_equal(l->node[1].last_poll, ANSWER_YES);
-	lab_run(l, 10000);
-	return s.last_primary;
-}
-
-static void a_boot_finds_the_primary_of_the_last_grant(void **)
-{
-	for (uint32_t promoted = 0; promoted <= 1; promoted++) {
-		struct lab *l = lab_of(2);
-		struct event e = { .type = EVENT_WEIGHT,
-				   .u.weight = WEIGHT_PROMOTED - 1 + promoted };
-
-		send_event(l, 0, &e);
-		lab_run(l, 2000);
-		assert_int_equal(boot_second_node(l, 202, 13), promoted);
-		/* Its slot still has that weight, but node 2 has gone on without it. */
-		assert_int_equal(boot_second_node(l, 203, 17), 0);
-		free(l);
-	}
-}
-
-static void a_node_that_is_promoted_forgets_the_former_primary(void **)
-{
 	struct lab *l = lab_of(2);
-	struct event promoted = { .type = EVENT_WEIGHT, .u.weight = WEIGHT_PROMOTED };
-	struct event stopped = { .type = EVENT_WEIGHT };
-	static struct arb_status s;
+	struct event e = { .type = EVENT_WEIGHT, .u.weight = weight };
+	struct bridge_facts facts = good_facts(l);
+	uint32_t seconds = 0;
 
-	send_event(l, 0, &promoted);
+	send_event(l, 0, &e);
 	lab_run(l, 2000);
-	assert_int_equal(boot_second_node(l, 202, 13), 1);
-	send_event(l, 1, &promoted);
-	send_event(l, 1, &stopped);
-	arb_report(&l->node[1].arb, l->now_ms, &s);
-	assert_int_equal(s.last_primary, 0);
+	l->node[0].up = false;
+	l->policy.cold_start = COLD_START_LAST;
+	lab_start(l, 1, 202);
+	lab_view(l, 1, 13, second, 1);
+	facts.has_roles = has_roles;
+	facts.unable = UNABLE_STOPPED;
+	send_facts(l, 1, &facts);
+	for (; l->node[1].last_poll != ANSWER_YES || seconds == 0; seconds++) {
+		assert_true(seconds < 600);
+		lab_run(l, 1000);
+	}
 	free(l);
+	return seconds;
+}
+
+/* Release 1.1.0 has no other mark for a primary. */
+static void a_standby_awaits_a_node_whose_slot_has_the_weight_of_a_primary(void **)
+{
+	assert_in_range(boot_second_node(WEIGHT_PROMOTED, true), 300, 360);
+	assert_in_range(boot_second_node(WEIGHT_PROMOTED - 1, true), 1, 60);
+	assert_in_range(boot_second_node(WEIGHT_PROMOTED, false), 1, 60);
 }
 
 int main(void)
@@ -115,8 +97,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_node_that_waits_reports_why),
 		cmocka_unit_test(a_reload_with_any_ends_the_wait),
-		cmocka_unit_test(a_boot_finds_the_primary_of_the_last_grant),
-		cmocka_unit_test(a_node_that_is_promoted_forgets_the_former_primary),
+		cmocka_unit_test(a_standby_awaits_a_node_whose_slot_has_the_weight_of_a_primary),
 	};
 
 	return cmocka_run_group_tests(tests, nullptr, nullptr);

@@ -34,8 +34,9 @@ static void prepare(struct lab *l, const struct loop *c)
 		if (c->others_unfit)
 			send_event(l, i, &unfit);
 	}
-	l->node[0].arb.cold.warm = !c->cold;
 	lab_run(l, 500);
+	/* After a boot, a node has not had quorum. */
+	l->node[0].arb.cold.warm = l->node[0].arb.quorate = !c->cold;
 }
 
 /* In a loop, corosync rejects the polls of the others because their ring is outdated. So their old
