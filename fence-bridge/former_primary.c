@@ -3,17 +3,21 @@
 
 #include <glib.h>
 #include <syslog.h>
+#include <unistd.h>
 
 #include "cib/programs.h"
 #include "cib/running.h"
 #include "fence-bridge/cib_link.h"
 #include "fence-bridge/paf_scores.h"
+#include "sys/smallfile.h"
 
 #define PAF_AGENT "pgsqlms"
 
 enum {
 	LOWER_DELAY_MS = 2000,
 	LOWER_WAIT_MS = 2000, /* qarbd gives the bridge up after EVICTWIRE_LOST_MS */
+	/* A missing successor has raised its own admin_epoch, by 1 for each failover. */
+	WENT_ON_EPOCHS = 100,
 };
 
 static guint lower_timer;
@@ -57,20 +61,20 @@ static bool paf_has_a_primary(const xmlNode *cib, const char *id)
 }
 
 /* in: node, from the section "nodes". returns: the nvpair, or nullptr. */
-static const xmlNode *outdated_score(const xmlNode *cib, const xmlNode *node)
+static const xmlNode *outdated_score(const xmlNode *cib, const xmlNode *node, bool went_on)
 {
 	for (xmlNode *n = cibxml_walk(node, node); n != nullptr; n = cibxml_walk(node, n)) {
 		const char *id = cibvalue_after(cibxml_attribute(n, "name"), "master-");
+		long long score = cibvalue_number(cibxml_attribute(n, "value"), 0);
 
-		if (id != nullptr &&
-		    cibvalue_number(cibxml_attribute(n, "value"), 0) == PAF_PRIMARY_SCORE &&
+		if (id != nullptr && (went_on ? score > 0 : score == PAF_PRIMARY_SCORE) &&
 		    paf_has_a_primary(cib, id))
 			return n;
 	}
 	return nullptr;
 }
 
-struct former_primary former_primary_find(const xmlNode *cib)
+struct former_primary former_primary_find(const xmlNode *cib, bool went_on)
 {
 	const xmlNode *nodes = cibxml_child(cibxml_child(cib, "configuration"), "nodes");
 
@@ -79,7 +83,8 @@ struct former_primary former_primary_find(const xmlNode *cib)
 		return (struct former_primary){};
 	for (CIBXML_EACH(state, cibxml_child(cib, "status"), "node_state")) {
 		const xmlNode *node = cibservices_child_with(nodes, "node", "id", cibxml_id(state));
-		const xmlNode *score = is_fenced(state) ? outdated_score(cib, node) : nullptr;
+		const xmlNode *score = is_fenced(state) ? outdated_score(cib, node, went_on)
+							: nullptr;
 
 		if (score != nullptr)
 			return (struct former_primary){ cibxml_attribute(node, "uname"), score };
@@ -111,7 +116,7 @@ static void set_number(xmlNode *n, const char *name, long long number)
 
 /* The CIB of the former primary must lose, however often it was changed. So the same update raises
  * admin_epoch. Pacemaker saves that number only together with a change of the configuration. */
-static bool lower(const xmlNode *cib, const xmlNode *score)
+static bool lower(const xmlNode *cib, const xmlNode *score, int epochs)
 {
 	xmlNode *pair = xmlCopyNode((xmlNode *)(uintptr_t)score, 2);
 	xmlNode *update = outline(score->parent, pair);
@@ -119,7 +124,7 @@ static bool lower(const xmlNode *cib, const xmlNode *score)
 	bool good;
 
 	set_number(update, "admin_epoch",
-		   cibvalue_number(cibxml_attribute(cib, "admin_epoch"), 0) + 1);
+		   cibvalue_number(cibxml_attribute(cib, "admin_epoch"), 0) + epochs);
 	set_number(pair, "value", FORMER_PRIMARY_SCORE);
 	good = xmlNodeDump(text, nullptr, update, 0, 0) > 0 &&
 	       cibprograms_try(&(struct cibprograms_call){
@@ -131,17 +136,37 @@ static bool lower(const xmlNode *cib, const xmlNode *score)
 	return good;
 }
 
+static bool has_gone_on(void)
+{
+	return access(WENT_ON_PATH, F_OK) == 0;
+}
+
+static bool all_have_joined(const xmlNode *cib)
+{
+	const xmlNode *nodes = cibxml_child(cibxml_child(cib, "configuration"), "nodes");
+
+	for (CIBXML_EACH(node, nodes, "node")) {
+		const xmlNode *state = cibservices_child_with(cibxml_child(cib, "status"),
+							      "node_state", "id", cibxml_id(node));
+
+		if (!cibxml_has(state, "join", "member"))
+			return false;
+	}
+	return cibxml_child(nodes, "node") != nullptr;
+}
+
 /* After a failure, the next change of the CIB starts the timer again. */
 static gboolean on_timer(gpointer)
 {
 	const xmlNode *cib = cib_link_copy();
-	const struct former_primary p = former_primary_find(cib);
+	bool went_on = has_gone_on();
+	const struct former_primary p = former_primary_find(cib, went_on);
 	const char *name = cibxml_attribute(p.score, "name");
 
 	lower_timer = 0;
 	if (p.node == nullptr)
 		return G_SOURCE_REMOVE;
-	if (lower(cib, p.score))
+	if (lower(cib, p.score, went_on ? WENT_ON_EPOCHS : 1))
 		lower_log(LOG_NOTICE, "%s is no longer the primary: its %s is now %d", p.node, name,
 			  FORMER_PRIMARY_SCORE);
 	else
@@ -153,6 +178,8 @@ static gboolean on_timer(gpointer)
 void former_primary_follow(const xmlNode *cib, unseen_logger *log)
 {
 	lower_log = log;
-	if (lower_timer == 0 && former_primary_find(cib).node != nullptr)
+	if (has_gone_on() && all_have_joined(cib))
+		(void)unlink(WENT_ON_PATH);
+	if (lower_timer == 0 && former_primary_find(cib, has_gone_on()).node != nullptr)
 		lower_timer = g_timeout_add(LOWER_DELAY_MS, on_timer, nullptr);
 }

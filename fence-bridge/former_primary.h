@@ -16,8 +16,9 @@ struct former_primary {
 	const xmlNode *score; /* its nvpair */
 };
 
-/* in: cib, the root element, or nullptr. */
-struct former_primary former_primary_find(const xmlNode *cib);
+/* in: cib, the root element, or nullptr; went_on, after `qarbctl alone`. Then any missing node may
+ * have been a primary, whatever this CIB says. */
+struct former_primary former_primary_find(const xmlNode *cib, bool went_on);
 
 /* Call it after each change of the CIB. It lowers such a score a moment later, from the main loop.
  */

@@ -30,6 +30,8 @@ bool smallfile_replace_like(int dir, const char *name, const char *text, const s
 #define STATE_DIR "/var/lib/qarb"
 /* With a qnetd: no other node can have served after this one (lib/pair/last.c). */
 #define LAST_NODE_FILE "last-node"
+/* `qarbctl alone` has given up the data of the missing nodes. The fence bridge removes it. */
+#define WENT_ON_PATH "/run/qarb-went-on"
 
 /* Read a file of one line in the state directory. out: line, without the blanks, the CR
  * and the empty lines that an editor may have added at its end.

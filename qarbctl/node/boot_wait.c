@@ -124,6 +124,11 @@ static bool boot_wait_holds(void)
 	return access(BOOT_WAIT_REASON, F_OK) == 0;
 }
 
+static bool boot_wait_end(void)
+{
+	return node_mark(BOOT_WAIT_REASON, false);
+}
+
 /* Even at a stop, systemd runs the next step, which fails while the file exists. */
 static void end_at_stop(int)
 {
@@ -238,7 +243,7 @@ const char *boot_wait_reason(void)
 	return smallfile_read_line(BOOT_WAIT_REASON, line, sizeof(line)) ? line : nullptr;
 }
 
-bool boot_wait_end(void)
+bool boot_wait_give_up(void)
 {
-	return node_mark(BOOT_WAIT_REASON, false);
+	return node_mark(WENT_ON_PATH, true) && boot_wait_end();
 }

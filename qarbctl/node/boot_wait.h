@@ -20,7 +20,8 @@ bool boot_wait_note_end(const char *exit_status);
 /* For other processes.  returns: what Pacemaker waits for, as a sentence; nullptr if it does
  * not. */
 const char *boot_wait_reason(void);
-/* Let Pacemaker start now.  returns: false, after printing the reason, if that fails. */
-bool boot_wait_end(void);
+/* Let Pacemaker start now, without the data of the missing nodes.
+ * returns: false, after printing the reason, if that fails. */
+bool boot_wait_give_up(void);
 
 #endif

@@ -76,7 +76,7 @@ static void only_a_primary_that_is_fenced_and_replaced_loses_its_score(void **)
 
 		for (const char *const *e = rows[i].edit; e[0] != nullptr; e += 2)
 			edit(cib->doc, e[0], e[1]);
-		p = former_primary_find(cib);
+		p = former_primary_find(cib, false);
 		if ((p.node != nullptr) != rows[i].found)
 			fail_msg("%s", rows[i].what);
 		if (rows[i].found) {
@@ -92,8 +92,8 @@ static void nothing_is_written_without_quorum(void **)
 	xmlNode *cib = cibxml_parse(failed_over);
 
 	cibxml_set(cib, "have-quorum", "0");
-	assert_null(former_primary_find(cib).node);
-	assert_null(former_primary_find(nullptr).node);
+	assert_null(former_primary_find(cib, false).node);
+	assert_null(former_primary_find(nullptr, true).node);
 	cibxml_free(cib);
 }
 
@@ -101,10 +101,24 @@ static xmlNode *live_cib;
 static GSourceFunc timer;
 static char update[512];
 static int exit_code;
+static bool went_on;
 
+int __wrap_access(const char *path, int mode);
+int __wrap_unlink(const char *path);
 const xmlNode *__wrap_cib_link_copy(void);
 guint __wrap_g_timeout_add(guint ms, GSourceFunc function, gpointer user);
 int __wrap_cibprograms_try(const struct cibprograms_call *call);
+
+int __wrap_access(const char *, int)
+{
+	return went_on ? 0 : -1;
+}
+
+int __wrap_unlink(const char *)
+{
+	went_on = false;
+	return 0;
+}
 
 const xmlNode *__wrap_cib_link_copy(void)
 {
@@ -152,11 +166,38 @@ static void one_update_lowers_the_lasting_score_and_outranks_the_old_cib(void **
 	cibxml_free(live_cib);
 }
 
+/* This CIB is older than the promotion of alpha, which has raised admin_epoch in its own. */
+static void after_alone_the_cib_outranks_that_of_an_unknown_successor(void **)
+{
+	static const char *const standby[] = { SCORE("1000") };
+	static const char *const joined[] = { ALPHA("in_ccm='true' join='member'") };
+
+	live_cib = cibxml_parse(failed_over);
+	edit(live_cib->doc, standby[0], standby[1]);
+	edit(live_cib->doc, standby[2], standby[3]);
+	former_primary_follow(live_cib, no_log);
+	assert_null(timer);
+	went_on = true;
+	exit_code = 0;
+	former_primary_follow(live_cib, no_log);
+	assert_non_null(timer);
+	assert_int_equal(timer(nullptr), G_SOURCE_REMOVE);
+	timer = nullptr;
+	assert_non_null(strstr(update, "admin_epoch=\"100\""));
+	assert_non_null(strstr(update, "value=\"-1000\""));
+	edit(live_cib->doc, joined[0], joined[1]);
+	edit(live_cib->doc, joined[2], joined[3]);
+	former_primary_follow(live_cib, no_log);
+	assert_false(went_on);
+	cibxml_free(live_cib);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_a_primary_that_is_fenced_and_replaced_loses_its_score),
 		cmocka_unit_test(one_update_lowers_the_lasting_score_and_outranks_the_old_cib),
+		cmocka_unit_test(after_alone_the_cib_outranks_that_of_an_unknown_successor),
 		cmocka_unit_test(nothing_is_written_without_quorum),
 	};
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The cluster has gone on with a former primary of PAF. With the step of databases.md, the CIB of its returning successor does not demote it.
+# The cluster has gone on with a former primary of PAF. The CIB of its returning successor does not demote it.
 # Needs: own-cluster
 
 . "${here:?}/lab/powercut.sh"
@@ -20,7 +20,7 @@ step "the administrator gives node2 up" on node1 qarbctl alone --others-are-off 
 step "node1 serves" within 180 is_writable node1
 step "it commits a row" sql node1 'insert into t default values'
 step "Pacemaker has finished" on node1 crm_resource --wait --timeout=60s
-step "the administrator lets its CIB win" on node1 cibadmin --modify --xml-text '<cib admin_epoch="admin_epoch+=100"/>'
+step "the score of node2 is lowered" within 30 has_lost_its_score node2
 step "node2 boots, and nobody prepares its database" power_on node2
 step "it has got that CIB" within 60 on node2 sh -c 'cibadmin --query | grep admin_epoch=.100'
 step "node1 goes on serving" throughout 20 is_writable node1
