@@ -10,6 +10,26 @@ struct hold hold_begin(uint64_t now_ms)
 	return (struct hold){ .answered_ms = now_ms, .since_ms = now_ms };
 }
 
+bool hold_is_ready(const struct arb_status *s)
+{
+	return s->quorate || !RULE(a_held_node_needs_quorum);
+}
+
+static bool others_shut_down(const struct arb_status *s)
+{
+	const struct members *members = &s->view.members;
+
+	for (uint32_t i = 0; i < members->count; i++) {
+		uint32_t id = members->node_id[i];
+		const struct peer_status *p = disk_status_peer(&s->disk[0], id);
+
+		if (id != s->node_id && (p == nullptr || p->unable != UNABLE_SHUTDOWN ||
+					 !ring_same(&p->ring, &s->view.ring)))
+			return false;
+	}
+	return true;
+}
+
 static bool members_are_held(const struct hold_facts *f)
 {
 	const struct members *members = &f->status->view.members;
@@ -41,11 +61,14 @@ static enum hold_reason hold_with_quorum(const struct hold *h, const struct hold
 
 	if (s->policy.cold_start == COLD_START_ANY || s->alone)
 		return HOLD_NONE;
+	/* A primary that stops would hand over before this node has got its data. */
+	if (f->pacemaker_runs && others_shut_down(s) && RULE(a_stopping_pacemaker_is_not_joined))
+		return is_outdated ? HOLD_NEWER : HOLD_MEMBERS;
 	/* That Pacemaker decides anyway, and delays services until this node has joined. */
 	if (f->pacemaker_runs && RULE(a_running_pacemaker_ends_the_hold))
 		return HOLD_NONE;
-	/* Release 1.1.0 may have given such a ring the vote. */
-	if (s->reason == REASON_COLD_START)
+	/* Release 1.1.0 may have decided ahead for such a ring. */
+	if (s->reason == REASON_COLD_START && RULE(a_waiting_ring_is_not_ahead))
 		return HOLD_MISSING;
 	if (!is_outdated && f->now_ms >= h->since_ms + COLD_WAIT_MS && RULE(the_hold_ends))
 		return HOLD_NONE;

@@ -33,6 +33,8 @@ struct hold {
 	struct ring_id ring;
 };
 
+/* Whether the others may count this node as held. It must be able to start with them. */
+bool hold_is_ready(const struct arb_status *s);
 struct hold hold_begin(uint64_t now_ms);
 enum hold_reason hold_look(struct hold *h, const struct hold_facts *f);
 

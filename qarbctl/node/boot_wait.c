@@ -70,6 +70,13 @@ static cpg_handle_t join_held_group(void)
 	return 0;
 }
 
+static void leave_held_group(cpg_handle_t *handle)
+{
+	if (*handle != 0)
+		(void)cpg_finalize(*handle);
+	*handle = 0;
+}
+
 /* Pacemaker counts the final zero as part of a name. */
 static bool group_is(const struct cpg_name *group, const char *name)
 {
@@ -93,8 +100,7 @@ static void read_groups(cpg_handle_t *handle, struct hold_facts *f)
 	case CS_ERR_TRY_AGAIN:
 		return;
 	default:
-		(void)cpg_finalize(*handle);
-		*handle = 0;
+		leave_held_group(handle);
 		return;
 	}
 	while (cpg_iteration_next(all, &member) == CS_OK) {
@@ -114,8 +120,11 @@ static enum hold_reason boot_wait_look(struct hold *h, cpg_handle_t *groups)
 	if (s != nullptr) {
 		f.status = &s->arb;
 		f.node_count = s->node_count;
-		read_groups(groups, &f);
 	}
+	if (s != nullptr && hold_is_ready(&s->arb))
+		read_groups(groups, &f);
+	else
+		leave_held_group(groups);
 	return hold_look(h, &f);
 }
 

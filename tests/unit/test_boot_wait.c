@@ -282,6 +282,14 @@ static void only_two_groups_show_that_a_member_is_ready(void **)
 	play(cases, ARRAY_SIZE(cases));
 }
 
+static void the_group_is_joined_only_with_quorum(void **)
+{
+	static const struct boot next = { .quorum_s = 57, .start_s = 57 };
+
+	play(&next, 1);
+	assert_int_equal(joined_ms, 57000);
+}
+
 static void the_group_is_joined_again_after_a_restart_of_corosync(void **)
 {
 	static const struct boot next = { .corosync_restarts_s = 20, .group_s = 45, .start_s = 45 };
@@ -327,6 +335,7 @@ int main(void)
 		cmocka_unit_test(
 			only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum),
 		cmocka_unit_test(only_two_groups_show_that_a_member_is_ready),
+		cmocka_unit_test(the_group_is_joined_only_with_quorum),
 		cmocka_unit_test(the_group_is_joined_again_after_a_restart_of_corosync),
 		cmocka_unit_test(a_command_returns_after_ten_seconds_but_the_boot_waits),
 	};

@@ -63,6 +63,18 @@ static void a_running_pacemaker_or_the_administrator_ends_it(void **)
 	assert_int_equal(after(0), HOLD_NONE);
 }
 
+static void a_pacemaker_that_shuts_down_does_not_end_it(void **)
+{
+	struct peer_status *peer = &status.disk[0].peer[0];
+
+	facts.pacemaker_runs = true;
+	*peer = (struct peer_status){ .node_id = 1, .unable = UNABLE_SHUTDOWN };
+	/* That slot is from before a boot. */
+	assert_int_equal(after(0), HOLD_NONE);
+	peer->ring = status.view.ring;
+	assert_int_equal(after(0), HOLD_MEMBERS);
+}
+
 static void five_minutes_count_from_quorum_in_this_ring(void **)
 {
 	status.quorate = false;
@@ -113,6 +125,7 @@ int main(void)
 		cmocka_unit_test_setup(without_quorum_it_never_ends, begin),
 		cmocka_unit_test_setup(it_ends_when_all_members_are_held, begin),
 		cmocka_unit_test_setup(a_running_pacemaker_or_the_administrator_ends_it, begin),
+		cmocka_unit_test_setup(a_pacemaker_that_shuts_down_does_not_end_it, begin),
 		cmocka_unit_test_setup(five_minutes_count_from_quorum_in_this_ring, begin),
 		cmocka_unit_test_setup(no_time_frees_an_outdated_node, begin),
 		cmocka_unit_test_setup(quorum_without_the_vote_for_this_ring_is_not_enough, begin),
