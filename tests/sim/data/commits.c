@@ -9,6 +9,8 @@
 enum {
 	CATCH_UP_MS = 2000,
 	REMOVAL_MS = 7000,
+	STARTED_MS = 15000, /* a new qarbd may not write at once */
+	SHOWN_MS = 2000,    /* for the bridge's report, and a write */
 	/* Clocks drift, and corosync needs some seconds to notice a change. */
 	FIVE_MINUTES_LEAST_MS = 280000,
 	FIVE_MINUTES_MOST_MS = 330000,
@@ -54,11 +56,10 @@ static const char *find_excuse(const struct data *d, const struct batch *b, uint
 		return "asynchronous: the standby has run all the time";
 	if (host_has_qnetd && l->was_cut_off && d->commits.cut_ms[i] >= b->begin_ms)
 		return "asynchronous: the standby was cut off from everything";
-	if (!host_has_qnetd && l->met && l->alone_ms != 0 &&
-	    d->now_ms >= l->alone_ms + FIVE_MINUTES_LEAST_MS)
-		return "newest-data: the primary has not returned in time";
-	if (l->met && l->has_waited)
-		return "newest-data: its Pacemaker has not started in time";
+	if (l->has_waited && (l->met || l->was_blind))
+		return "newest-data: the primary or its Pacemaker has not returned in time";
+	if (!host_has_qnetd && !b->is_shown)
+		return "a known fault: the arbiter has not heard of that primary";
 	return nullptr;
 }
 
@@ -83,6 +84,13 @@ static bool is_lost(const struct data *d, const struct batch *b)
 	return (b->holders & pacemaker_primaries(d)) == 0;
 }
 
+/* Pacemaker could promote a node that has the batch. */
+static bool is_within_reach(const struct data *d, const struct batch *b, uint32_t i)
+{
+	return (machines_ring(d, i) & b->holders & machines_with(d, PACEMAKER_JOINED) &
+		~machines_with(d, PACEMAKER_STOPPING)) != 0;
+}
+
 /* From the moment at which Pacemaker may promote, a crash does not take the failover back. */
 static void excuse_failover(struct data *d, struct batch *b, uint32_t i)
 {
@@ -92,9 +100,7 @@ static void excuse_failover(struct data *d, struct batch *b, uint32_t i)
 				     (m->view.members & b->holders) == 0;
 	const char *excuse;
 
-	if (b->may_be_lost ||
-	    (machines_ring(d, i) & b->holders & machines_with(d, PACEMAKER_JOINED) &
-	     ~machines_with(d, PACEMAKER_STOPPING)) != 0)
+	if (b->may_be_lost || is_within_reach(d, b, i))
 		return;
 	if (!pacemaker_may_promote(d, i) && !needs_no_fence_device)
 		return;
@@ -109,7 +115,8 @@ void commits_promote(struct data *d, uint32_t i)
 	for (uint32_t n = 0; n < d->commits.count; n++) {
 		const struct batch *b = &d->commits.batch[n];
 
-		if ((b->holders & bit_of(i)) == 0 && !b->may_be_lost)
+		if ((b->holders & bit_of(i)) == 0 && !b->may_be_lost &&
+		    (is_within_reach(d, b, i) || find_excuse(d, b, i) == nullptr))
 			data_blame(d,
 				   "commits are lost: node %u lacks those of node %u since %u, %s",
 				   i + 1, b->writer + 1, (unsigned)b->begin_ms,
@@ -118,27 +125,53 @@ void commits_promote(struct data *d, uint32_t i)
 	remove_batches(d, is_lost);
 }
 
+/* returns: the nodes whose Pacemaker runs, unless node i can know that it shuts down. */
+static uint32_t seem_to_go_on(const struct data *d, uint32_t i)
+{
+	uint32_t set = machines_with(d, PACEMAKER_STARTED);
+
+	for (EACH_NODE(k, d)) {
+		const struct machine *m = &d->machine[k];
+		uint64_t since_ms = max_u64(m->pacemaker_ms,
+					    max_u64(d->right[i].quiet_ms, d->commits.blind_ms));
+
+		if (m->pacemaker == PACEMAKER_STOPPING && d->now_ms >= since_ms + SHOWN_MS)
+			set &= ~bit_of(k);
+	}
+	return set;
+}
+
 static void watch_lack(struct data *d, struct batch *b, uint32_t i)
 {
 	const struct machine *m = &d->machine[i];
 	struct lack *l = &b->lack[i];
 	bool runs = m->pacemaker >= PACEMAKER_STARTED;
 	uint32_t holders_in_ring = machines_ring(d, i) & b->holders;
-	uint64_t held_ms;
+	uint64_t held_ms, alone_ms;
 
-	if (runs && (holders_in_ring & machines_with(d, PACEMAKER_STARTED)) != 0)
+	if (runs && (holders_in_ring & seem_to_go_on(d, i)) != 0)
 		l->met = l->has_run_on = true;
+	/* The cluster goes on with what that Pacemaker has begun. */
+	for (EACH_NODE(k, d))
+		if (runs && (machines_ring(d, i) & ~b->holders & bit_of(k)) != 0 &&
+		    b->lack[k].has_run_on && d->machine[k].pacemaker >= PACEMAKER_STARTED)
+			l->met = l->has_run_on = true;
 	l->ran_apart |= runs && (m->has_met & b->holders) != 0 &&
 			(m->view.members & b->holders) == 0;
 	l->came_first = l->ran_apart && (l->came_first || holders_in_ring != 0);
 	if (!runs)
 		l->has_run_on = l->ran_apart = l->came_first = l->was_cut_off = false;
 	held_ms = track(d, &l->held_ms, m->pacemaker == PACEMAKER_HELD && holders_in_ring != 0);
+	alone_ms = track(d, &l->alone_ms,
+			 m->view.corosync && holders_in_ring == 0 &&
+				 (m->view.quorate ||
+				  d->now_ms < d->commits.reach_ms[i] + OUTAGE_MS));
 	if (!runs)
-		l->has_waited = held_ms >= FIVE_MINUTES_LEAST_MS;
-	(void)track(d, &l->alone_ms,
-		    m->view.corosync && holders_in_ring == 0 &&
-			    (m->view.quorate || d->now_ms < d->commits.reach_ms[i] + OUTAGE_MS));
+		l->was_blind = !host_has_qnetd && held_ms != 0 &&
+			       d->commits.reach_ms[i] < l->held_ms + STARTED_MS;
+	if (!runs)
+		l->has_waited = max_u64(held_ms, host_has_qnetd ? 0 : alone_ms) >=
+				FIVE_MINUTES_LEAST_MS;
 }
 
 /* Until corosync notices a cut, the primary takes the other side for unchanged. */
@@ -213,6 +246,22 @@ static void watch_record(struct data *d, uint32_t i)
 		c->stale &= ~bit_of(i);
 }
 
+/* A slot can tell of a promotion only afterwards, and only while its node reaches the arbiter. */
+static void watch_slot(struct data *d, uint32_t i)
+{
+	const struct machine *m = &d->machine[i];
+	struct commits *c = &d->commits;
+	bool can_write = machines_reach_arbiter(d, i) && m->bridge_ms != 0 &&
+			 d->now_ms >= m->bridge_ms + STARTED_MS;
+
+	if (m->role != ROLE_PRIMARY)
+		c->shown &= ~bit_of(i);
+	if (track(d, &c->writes_ms[i], m->role == ROLE_PRIMARY && can_write) >= SHOWN_MS)
+		c->shown |= bit_of(i);
+	for (struct batch *b = c->batch; b < c->batch + c->count; b++)
+		b->is_shown |= b->writer == i && (c->shown & bit_of(i)) != 0;
+}
+
 void commits_run(struct data *d)
 {
 	struct commits *c = &d->commits;
@@ -222,11 +271,14 @@ void commits_run(struct data *d)
 			c->reach_ms[i] = d->now_ms;
 		else
 			c->cut_ms[i] = d->now_ms;
+		if (has(d, i, CUT_OFF) || has(d, i, NO_ARBITER))
+			c->blind_ms = d->now_ms + STARTED_MS;
 		watch_record(d, i);
-		if (d->machine[i].role != ROLE_PRIMARY)
-			continue;
-		acknowledge(d, i);
-		replicate(d, i);
+		if (d->machine[i].role == ROLE_PRIMARY) {
+			acknowledge(d, i);
+			replicate(d, i);
+		}
+		watch_slot(d, i);
 	}
 	remove_batches(d, is_everywhere);
 	for (struct batch *b = c->batch; b < c->batch + c->count; b++) {

@@ -43,6 +43,8 @@ enum trouble_kind {
 
 struct machine {
 	uint64_t until_ms[TROUBLE_KINDS];
+	uint32_t
+		quorum; /* its members in this tick, even if it then lost power; 0 without quorum */
 	bool on;
 	bool cluster_is_wanted; /* corosync and qarbd were started, and not stopped since */
 	struct host_view view;
@@ -71,7 +73,8 @@ struct lack {
 	bool ran_apart;	   /* it has run without such a node in its ring */
 	bool came_first;   /* it was running when such a node came into its ring */
 	bool was_cut_off;  /* it ran, and could not know that the batch was written */
-	bool has_waited;   /* it has been held for five minutes beside such a node */
+	bool has_waited;   /* it was held for five minutes beside such a node, or without one */
+	bool was_blind;	   /* and no arbiter could tell it that it is outdated */
 	bool declared;	   /* `qarbctl alone` */
 	uint64_t alone_ms; /* since when it could have seen such a node return */
 	uint64_t held_ms;  /* since when it is held beside one */
@@ -84,6 +87,7 @@ struct batch {
 	uint32_t beside; /* the nodes whose Pacemaker ran in the writer's ring */
 	uint64_t begin_ms;
 	bool by_previous; /* the writer had the previous release, which keeps no record */
+	bool is_shown;	  /* the writer could tell the arbiter that it is the primary */
 	bool may_be_lost; /* a cost or a limit excuses it */
 	struct lack lack[DATA_NODES_MAX];
 };
@@ -93,6 +97,9 @@ struct commits {
 	struct batch batch[DATA_BATCHES_MAX];
 	uint32_t seen_running; /* the nodes whose Pacemaker ran when the primary last heard them */
 	uint32_t stale;	       /* the nodes whose qarbd could not change its files beside a peer */
+	uint32_t shown;	       /* the primaries that could tell the arbiter */
+	uint64_t writes_ms[DATA_NODES_MAX];    /* since when */
+	uint64_t blind_ms;		       /* until then, some node may lack the arbiter */
 	uint64_t read_only_ms[DATA_NODES_MAX]; /* since when */
 	uint64_t beside_ms[DATA_NODES_MAX]; /* when its Pacemaker last ran beside the primary's */
 	uint64_t cut_ms[DATA_NODES_MAX];    /* when it last could not ask the arbiter */
@@ -106,6 +113,7 @@ struct right {
 	bool after_wait;    /* it may serve after five minutes */
 	bool was_primary;   /* and no other node has been since */
 	uint32_t partition; /* the nodes that it can talk to */
+	uint64_t reach_ms;  /* since when it reaches the arbiter beside the primary */
 	uint64_t quiet_ms;  /* since when no qarbd or bridge has been restarted */
 	uint64_t behind_ms; /* since when it is held beside a Pacemaker that runs */
 	uint64_t last_ms;   /* since when it has been the last node */
@@ -156,7 +164,12 @@ static inline uint64_t track(const struct data *d, uint64_t *since_ms, bool hold
 	return holds ? d->now_ms - *since_ms : 0;
 }
 
-enum who { NOBODY, PRIMARY, STANDBY }; /* when the story began; STANDBY means all of them */
+enum who {
+	NOBODY,
+	PRIMARY,
+	STANDBY,
+	ONE_STANDBY
+}; /* when the story began; STANDBY means all of them */
 enum story_arbiter { ANY_ARBITER, QNETD, SLOTS };
 
 /* A trouble begins, or time passes. */
@@ -173,6 +186,7 @@ struct data_story {
 	enum story_arbiter arbiter;
 	uint32_t nodes;
 	struct data_step step[16];
+	uint64_t seed; /* of a random schedule, for a fault that needs too many steps */
 };
 
 /* stories.c. The last one has no rule. */

@@ -132,6 +132,8 @@ void machines_run(struct data *d)
 		struct machine *m = &d->machine[i];
 		struct host_view before = m->view;
 
+		m->view = host_view(i);
+		m->quorum = m->view.quorate ? m->view.members : 0;
 		follow_power(d, i);
 		m->view = host_view(i);
 		if (m->view.members != before.members || m->view.quorate != before.quorate)

@@ -57,6 +57,17 @@ static bool previous_is_held(const struct data *d, uint32_t i)
 	       d->now_ms < m->pacemaker_ms + COLD_WAIT_MS;
 }
 
+static bool is_ready(const struct data *d, uint32_t i)
+{
+	static struct arb_status status;
+
+	if (d->machine[i].pacemaker != PACEMAKER_HELD)
+		return false;
+	if (d->machine[i].view.is_previous)
+		return d->machine[i].view.quorate;
+	return host_status(i, &status) && hold_is_ready(&status);
+}
+
 static bool is_held(struct data *d, uint32_t i)
 {
 	static struct arb_status status;
@@ -72,7 +83,7 @@ static bool is_held(struct data *d, uint32_t i)
 	if (host_status(i, &status))
 		f.status = &status;
 	for (EACH_NODE(k, d))
-		if ((others & bit_of(k)) != 0 && d->machine[k].pacemaker == PACEMAKER_HELD)
+		if ((others & bit_of(k)) != 0 && is_ready(d, k))
 			(void)members_add(&f.held, k + 1);
 	return hold_look(&d->machine[i].hold, &f) != HOLD_NONE;
 }

@@ -37,6 +37,9 @@ bool data_has_story(const char *rule)
 /* pairsim is fast, and some of its stories need a race. out: seed, of the violation. */
 static const char *find_violation(const struct data_story *s, uint64_t *seed)
 {
+	*seed = s->seed;
+	if (s->seed != 0)
+		return schedule_play(nullptr, s->seed, nullptr, false);
 	for (*seed = 1; *seed <= (host_has_qnetd ? 12 : 2); ++*seed) {
 		const char *violation = schedule_play(s, *seed, nullptr, false);
 

@@ -10,6 +10,7 @@ enum {
 	BUSY_MS = 12000,
 	SETTLE_MS = 20000,
 	END_MS = 400000,
+	LATE_MS = 2200000, /* the clock of sim ends after 71 minutes */
 };
 
 static void tick(struct data *d)
@@ -68,8 +69,9 @@ static bool no_pacemaker_runs(const struct data *d)
 static uint64_t some_ms(struct data *d)
 {
 	static const uint32_t most_s[] = { 3, 12, 12, 40, 40, 120, 120, 400, 800 };
+	uint64_t ms = rng_below(&d->rng, PICK(d, most_s) * (uint64_t)SECOND_MS);
 
-	return rng_below(&d->rng, PICK(d, most_s) * (uint64_t)SECOND_MS);
+	return d->now_ms < LATE_MS ? ms : ms % SETTLE_MS;
 }
 
 static void begin(struct data *d, uint32_t i, enum trouble_kind kind, uint64_t for_ms)
@@ -270,6 +272,13 @@ static void play_events(struct data *d)
 	pass_until(d, some_ms(d), nullptr);
 }
 
+static bool is_meant(const struct data *d, const struct data_step *s, uint32_t primary, uint32_t i)
+{
+	if (s->who == ONE_STANDBY)
+		return i == (primary + 1) % d->nodes;
+	return (i == primary) == (s->who != STANDBY);
+}
+
 static void play_story(struct data *d, const struct data_story *story)
 {
 	uint32_t primary = d->last_primary;
@@ -277,7 +286,7 @@ static void play_story(struct data *d, const struct data_story *story)
 	d->preferred = bit_of(primary);
 	for (const struct data_step *s = story->step; s->for_ms != 0 || s->after_ms != 0; s++) {
 		for (EACH_NODE(i, d))
-			if (s->for_ms != 0 && (i == primary) == (s->who != STANDBY))
+			if (s->for_ms != 0 && is_meant(d, s, primary, i))
 				begin(d, i, s->kind, s->for_ms);
 		pass_until(d, s->after_ms, s->until);
 	}
@@ -290,7 +299,7 @@ const char *schedule_play(const struct data_story *story, uint64_t seed,
 	static struct data data;
 	struct data *d = &data;
 
-	data = (struct data){ .rng.state = seed * 0x9e3779b97f4a7c15,
+	data = (struct data){ .rng.state = rng_next(&(struct rng){ seed }),
 			      .verbose = verbose,
 			      .has_previous = previous != nullptr,
 			      .calm = true };

@@ -11,102 +11,122 @@
 /* The primary goes on alone, and has commits that the standby lacks. */
 #define STANDBY_IS_AWAY(s) GETS(STANDBY, NO_CLUSTER, s), WAIT(30)
 #define FOR_GOOD 900
+/* To find another seed, play random schedules without that rule. */
+#define SEED(rule_, seed_) { .rule = #rule_, .arbiter = SLOTS, .seed = (seed_) }
 
 const struct data_story data_stories[] = {
 	/* ---- the hold ---- */
-	{ "a_late_pacemaker_is_awaited", ANY_ARBITER, 2, {
+	{ "a_late_pacemaker_is_awaited", ANY_ARBITER, 2, .step = {
 		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 100), WAIT(150) } },
-	{ "the_hold_counts_from_quorum", QNETD, 2, {
+	{ "the_hold_counts_from_quorum", QNETD, 2, .step = {
 		ALL_LOSE_POWER(320, 10), GETS(PRIMARY, LATE, 380), WAIT(400) } },
-	{ "the_hold_ends", ANY_ARBITER, 2, {
+	{ "the_hold_ends", ANY_ARBITER, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(STANDBY, LATE, FOR_GOOD), GETS(PRIMARY, NO_POWER, 20), WAIT(600) } },
-	{ "an_outdated_node_is_held", ANY_ARBITER, 2, {
+	{ "an_outdated_node_is_held", ANY_ARBITER, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, NO_POWER, 20), GETS(PRIMARY, LATE, 500), WAIT(520) } },
-	{ "a_running_pacemaker_ends_the_hold", ANY_ARBITER, 2, { STANDBY_IS_AWAY(40), WAIT(60) } },
-	{ "an_undecided_ring_is_held", SLOTS, 4, { ALL_LOSE_POWER(100, 10), WAIT(150) } },
+	{ "a_running_pacemaker_ends_the_hold", ANY_ARBITER, 2, .step = { STANDBY_IS_AWAY(40), WAIT(60) } },
+	{ "a_stopping_pacemaker_is_not_joined", ANY_ARBITER, 2, .step = {
+		GETS(STANDBY, NO_PACEMAKER, 30), WAIT(29), GETS(STANDBY, LATE, 3),
+		GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), WAIT(150) } },
+	{ "a_held_node_needs_quorum", SLOTS, 3, .step = {
+		ALL_LOSE_POWER(10, 10), GETS(ONE_STANDBY, NO_POWER, FOR_GOOD), GETS(PRIMARY, CUT_OFF, 150),
+		WAIT(250) } },
+	SEED(a_new_daemon_sees_a_stop, 20146),
+	{ "an_undecided_ring_is_held", SLOTS, 4, .step = { ALL_LOSE_POWER(100, 10), WAIT(150) } },
 
 	/* ---- the bridge ---- */
-	{ "former_primary_keeps_995", ANY_ARBITER, 2, {
+	{ "former_primary_keeps_995", ANY_ARBITER, 2, .step = {
 		GETS(PRIMARY, NO_POWER, 120), WAIT(100), GETS(STANDBY, NO_POWER, 20), WAIT(100) } },
 
 	/* ---- with a qnetd ---- */
-	{ "a_lone_node_must_know", QNETD, 2, { ALL_LOSE_POWER(FOR_GOOD, 10), WAIT(150) } },
-	{ "an_heir_needs_both_pacemakers", QNETD, 2, {
+	{ "a_lone_node_must_know", QNETD, 2, .step = { ALL_LOSE_POWER(FOR_GOOD, 10), WAIT(150) } },
+	{ "an_heir_needs_both_pacemakers", QNETD, 2, .step = {
 		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 60), WAIT(13), GETS(PRIMARY, NO_POWER, FOR_GOOD),
 		GETS(STANDBY, NO_BRIDGE, 1), WAIT(150) } },
-	{ "an_heir_ends_with_pacemaker", QNETD, 2, {
+	{ "an_heir_ends_with_pacemaker", QNETD, 2, .step = {
 		GETS(PRIMARY, NO_DAEMON, 50), GETS(STANDBY, NO_PACEMAKER, 50), WAIT(30),
 		GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(150) } },
-	{ "an_heir_ends_with_corosync", QNETD, 2, {
+	{ "an_heir_ends_with_corosync", QNETD, 2, .step = {
 		GETS(STANDBY, NO_DAEMON, 100), STANDBY_IS_AWAY(100), GETS(PRIMARY, NO_POWER, FOR_GOOD),
 		WAIT(150) } },
-	{ "an_heir_outlasts_its_daemon", QNETD, 2, {
+	{ "an_heir_outlasts_its_daemon", QNETD, 2, .step = {
 		GETS(STANDBY, NO_DAEMON, 10), WAIT(1), GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(250) } },
-	{ "an_heir_without_the_vote_ends", QNETD, 2, {
+	{ "an_heir_without_the_vote_ends", QNETD, 2, .step = {
 		GETS(NOBODY, NO_FENCING, 500), GETS(STANDBY, ISOLATED, 500), GETS(STANDBY, CUT_OFF, 500),
 		WAIT(450), GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(200) } },
-	{ "a_refusal_ends_an_heir", QNETD, 2, {
+	{ "a_refusal_ends_an_heir", QNETD, 2, .step = {
 		GETS(NOBODY, NO_FENCING, 60), GETS(STANDBY, ISOLATED, 60), WAIT(50),
 		GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(200) } },
-	{ "a_primary_stays_an_heir", QNETD, 2, {
+	{ "a_primary_stays_an_heir", QNETD, 2, .step = {
 		GETS(NOBODY, NO_ARBITER, 400), WAIT(5), GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(650) } },
-	{ "a_primary_is_an_heir", QNETD, 2, {
+	{ "a_primary_is_an_heir", QNETD, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, READ_ONLY, FOR_GOOD), UNTIL(all_have_joined),
 		GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), WAIT(250) } },
-	{ "a_handover_makes_an_heir", QNETD, 2, {
+	{ "a_handover_makes_an_heir", QNETD, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(STANDBY, LATE, 30), UNTIL(all_have_joined),
 		GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), WAIT(250) } },
-	{ "a_handover_ends_the_record", QNETD, 2, {
+	{ "a_handover_ends_the_record", QNETD, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(STANDBY, LATE, 30), UNTIL(all_have_joined),
 		GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), GETS(PRIMARY, SLOW_PROMOTION, 20),
 		GETS(STANDBY, SLOW_PROMOTION, 20), WAIT(250) } },
-	{ "the_primary_is_last_after_a_stop", QNETD, 2, {
+	{ "the_primary_is_last_after_a_stop", QNETD, 2, .step = {
 		GETS(STANDBY, NO_PACEMAKER, FOR_GOOD), WAIT(30), GETS(STANDBY, NO_POWER, FOR_GOOD),
 		GETS(PRIMARY, NO_POWER, 10), WAIT(250) } },
-	{ "a_record_goes_first", QNETD, 2, {
+	{ "a_record_goes_first", QNETD, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, READ_ONLY, 60), UNTIL(all_have_joined), WAIT(3),
 		GETS(PRIMARY, NO_POWER, 150), WAIT(120), GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(150) } },
-	{ "the_last_node_has_no_heir", QNETD, 2, {
+	{ "the_last_node_has_no_heir", QNETD, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, READ_ONLY, 60), UNTIL(all_have_joined), WAIT(3),
 		GETS(PRIMARY, NO_POWER, 150), WAIT(120), GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(150) } },
-	{ "a_record_that_stays_is_disowned", QNETD, 2, {
+	{ "a_record_that_stays_is_disowned", QNETD, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, READ_ONLY, FOR_GOOD), WAIT(70),
 		GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(250) } },
-	{ "the_vote_alone_makes_no_last_node", QNETD, 2, {
+	{ "the_vote_alone_makes_no_last_node", QNETD, 2, .step = {
 		GETS(NOBODY, NO_FENCING, 50), GETS(STANDBY, LAGGING, 5), WAIT(3),
 		GETS(PRIMARY, NO_POWER, 200), WAIT(25), GETS(STANDBY, NO_POWER, 30), WAIT(200) } },
-	{ "a_primary_fences_before_it_is_last", QNETD, 2, {
+	{ "a_primary_fences_before_it_is_last", QNETD, 2, .step = {
 		GETS(NOBODY, NO_FENCING, 30), GETS(STANDBY, ISOLATED, 90), GETS(STANDBY, CUT_OFF, 90), WAIT(15),
 		GETS(PRIMARY, NO_POWER, 200), WAIT(150), GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(200) } },
-	{ "a_successor_is_last", QNETD, 2, {
+	{ "a_successor_is_last", QNETD, 2, .step = {
 		GETS(STANDBY, SLOW_PROMOTION, 100), GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(40),
 		GETS(STANDBY, NO_POWER, 10), WAIT(300) } },
 
 	/* ---- with a witness or a disk ---- */
-	{ "a_cold_ring_awaits_the_primary", SLOTS, 2, { ALL_LOSE_POWER(200, 10), WAIT(250) } },
-	{ "the_wait_for_a_primary_ends", SLOTS, 2, { ALL_LOSE_POWER(FOR_GOOD, 10), WAIT(600) } },
-	{ "the_wait_needs_the_arbiters", SLOTS, 2, {
+	{ "a_cold_ring_awaits_the_primary", SLOTS, 2, .step = { ALL_LOSE_POWER(200, 10), WAIT(250) } },
+	{ "the_wait_for_a_primary_ends", SLOTS, 2, .step = { ALL_LOSE_POWER(FOR_GOOD, 10), WAIT(600) } },
+	{ "the_wait_needs_the_arbiters", SLOTS, 2, .step = {
 		ALL_LOSE_POWER(420, 10), WAIT(40), GETS(NOBODY, NO_ARBITER, 300), WAIT(400) } },
-	{ "a_node_without_pacemaker_is_cold", SLOTS, 2, {
+	{ "a_node_without_pacemaker_is_cold", SLOTS, 2, .step = {
 		GETS(STANDBY, NO_PACEMAKER, 50), WAIT(30), GETS(PRIMARY, NO_POWER, 200), WAIT(200) } },
-	{ "a_primary_is_marked_across_boots", SLOTS, 2, {
+	{ "a_primary_is_marked_across_boots", SLOTS, 2, .step = {
 		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 60), WAIT(50), GETS(PRIMARY, NO_POWER, 200),
 		WAIT(220) } },
-	{ "a_primary_outdates_a_cold_node", SLOTS, 2, {
+	{ "a_primary_outdates_a_cold_node", SLOTS, 2, .step = {
 		GETS(STANDBY, NO_PACEMAKER, 50), WAIT(30), GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(500) } },
-	{ "an_outdated_node_is_marked_across_boots", SLOTS, 2, {
+	{ "an_outdated_node_is_marked_across_boots", SLOTS, 2, .step = {
 		GETS(STANDBY, NO_PACEMAKER, 50), WAIT(30), GETS(PRIMARY, NO_POWER, FOR_GOOD),
 		GETS(STANDBY, NO_POWER, 10), WAIT(500) } },
-	{ "a_primary_outdates_a_loser", SLOTS, 2, {
+	{ "a_primary_outdates_a_loser", SLOTS, 2, .step = {
 		GETS(NOBODY, NO_FENCING, 60), GETS(STANDBY, ISOLATED, 60), WAIT(50),
 		GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(200) } },
-	{ "a_later_ring_counts", SLOTS, 2, {
+	{ "a_later_ring_counts", SLOTS, 2, .step = {
 		STANDBY_IS_AWAY(35), GETS(NOBODY, NO_ARBITER, 100), WAIT(70),
 		GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(300) } },
-	{ "the_vote_alone_replaces_no_primary", SLOTS, 2, {
+	{ "the_vote_alone_replaces_no_primary", SLOTS, 2, .step = {
 		GETS(NOBODY, NO_FENCING, 50), GETS(STANDBY, LAGGING, 5), WAIT(3),
 		GETS(PRIMARY, NO_POWER, 200), WAIT(25), GETS(STANDBY, NO_POWER, 30), WAIT(200) } },
-	{ "a_waiting_ring_is_not_ahead", SLOTS, 2, {
+	SEED(a_short_run_leaves_a_node_cold, 102211),
+	SEED(the_primary_needs_no_last_vote, 435),
+	{ "a_lost_bridge_starts_no_pacemaker", SLOTS, 2, .step = {
+		STANDBY_IS_AWAY(40), GETS(PRIMARY, NO_POWER, 20), GETS(PRIMARY, LATE, 700), WAIT(100),
+		GETS(STANDBY, NO_BRIDGE, 2), WAIT(620) } },
+	SEED(a_later_primary_outdates_at_a_boot, 5560),
+	{ "a_decision_ahead_skips_no_cold_start", SLOTS, 2, .step = {
+		GETS(PRIMARY, CUT_OFF, 100), WAIT(60), ALL_LOSE_POWER(200, 10), WAIT(250) } },
+	{ "a_visit_does_not_count", SLOTS, 2, .step = {
+		GETS(PRIMARY, NO_POWER, 90), WAIT(50), GETS(STANDBY, NO_CLUSTER, 20), GETS(STANDBY, LATE, 100),
+		GETS(PRIMARY, LATE, 200), WAIT(130), GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), WAIT(300) } },
+	{ "a_waiting_ring_is_not_ahead", SLOTS, 2, .step = {
 		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 60), WAIT(50), GETS(PRIMARY, NO_POWER, 200),
 		WAIT(220) } },
 	{},

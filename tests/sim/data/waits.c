@@ -27,7 +27,7 @@ static uint32_t powered(const struct data *d)
 static bool has_quorum_without(const struct data *d, uint32_t i)
 {
 	for (EACH_NODE(k, d))
-		if (d->machine[k].view.quorate && (d->machine[k].view.members & bit_of(i)) == 0)
+		if (d->machine[k].quorum != 0 && (d->machine[k].quorum & bit_of(i)) == 0)
 			return true;
 	return false;
 }
@@ -62,6 +62,7 @@ static void follow_primary(struct data *d, uint32_t primary)
 
 	for (EACH_NODE(i, d)) {
 		struct right *r = &d->right[i];
+		bool is_known;
 
 		if (i == primary) {
 			r->now = r->was_primary = true;
@@ -72,7 +73,11 @@ static void follow_primary(struct data *d, uint32_t primary)
 		else if ((p->view.members & bit_of(i)) == 0)
 			r->now = false;
 		r->was_primary = r->after_boot = false;
-		r->after_wait = r->now;
+		/* The arbiter must know of such a standby. */
+		is_known = track(d, &r->reach_ms,
+				 machines_reach_arbiter(d, i) &&
+					 (p->view.members & bit_of(i)) != 0) >= SETTLED_MS;
+		r->after_wait = r->now && (r->after_wait || is_known);
 	}
 }
 
@@ -108,7 +113,8 @@ static void follow_node(struct data *d, uint32_t i)
 		r->was_primary = false;
 	if (host_has_qnetd)
 		follow_last(d, i);
-	else if (r->was_primary && m->role == ROLE_PRIMARY && machines_reach_arbiter(d, i))
+	else if (track(d, &r->last_ms, m->role == ROLE_PRIMARY && machines_reach_arbiter(d, i)) >=
+		 SETTLED_MS)
 		r->after_boot = true;
 	if (m->pacemaker != PACEMAKER_JOINED)
 		r->now = false;
