@@ -56,7 +56,7 @@ static const char *find_excuse(const struct data *d, const struct batch *b, uint
 		return "asynchronous: the standby has run all the time";
 	if (host_has_qnetd && l->was_cut_off && d->commits.cut_ms[i] >= b->begin_ms)
 		return "asynchronous: the standby was cut off from everything";
-	if (l->has_waited && (l->met || l->was_blind))
+	if (l->has_waited && (l->met || l->was_blind || (host_has_qnetd && l->was_unfenced)))
 		return "newest-data: the primary or its Pacemaker has not returned in time";
 	if (!host_has_qnetd && !b->is_shown)
 		return "a known fault: the arbiter has not heard of that primary";
@@ -159,7 +159,8 @@ static void watch_lack(struct data *d, struct batch *b, uint32_t i)
 	l->ran_apart |= runs && (m->has_met & b->holders) != 0 &&
 			(m->view.members & b->holders) == 0;
 	l->came_first = l->ran_apart && (l->came_first || holders_in_ring != 0);
-	if (!runs)
+	/* A node that has won goes on with its failover after a restart of Pacemaker. */
+	if (!runs && !(host_has_qnetd && m->view.quorate && holders_in_ring == 0))
 		l->has_run_on = l->ran_apart = l->came_first = l->was_cut_off = false;
 	held_ms = track(d, &l->held_ms, m->pacemaker == PACEMAKER_HELD && holders_in_ring != 0);
 	alone_ms = track(d, &l->alone_ms,
@@ -209,7 +210,9 @@ static void acknowledge(struct data *d, uint32_t primary)
 		b.lack[i].met = b.lack[i].has_run_on = was_beside;
 		b.lack[i].was_cut_off = d->machine[i].pacemaker_ms <= c->beside_ms[i] &&
 					d->now_ms < c->beside_ms[i] + FIVE_MINUTES_MOST_MS;
-		if (newest != nullptr && !b.lack[i].was_cut_off && newest->lack[i].was_cut_off)
+		b.lack[i].was_unfenced = (d->machine[primary].may_run & bit_of(i)) != 0;
+		if (newest != nullptr && ((!b.lack[i].was_cut_off && newest->lack[i].was_cut_off) ||
+					  b.lack[i].was_unfenced != newest->lack[i].was_unfenced))
 			changed |= bit_of(i);
 	}
 	if (newest != nullptr && newest->writer == primary && newest->beside == b.beside &&

@@ -75,6 +75,7 @@ struct lack {
 	bool was_cut_off;  /* it ran, and could not know that the batch was written */
 	bool has_waited;   /* it was held for five minutes beside such a node, or without one */
 	bool was_blind;	   /* and no arbiter could tell it that it is outdated */
+	bool was_unfenced; /* so the writer could not record that it is the last node */
 	bool declared;	   /* `qarbctl alone` */
 	uint64_t alone_ms; /* since when it could have seen such a node return */
 	uint64_t held_ms;  /* since when it is held beside one */
@@ -108,18 +109,19 @@ struct commits {
 
 /* What the judge of waits knows of a node. */
 struct right {
-	bool now;	    /* it may serve at once */
-	bool after_boot;    /* also after a stop or a boot */
-	bool after_wait;    /* it may serve after five minutes */
-	bool was_primary;   /* and no other node has been since */
-	uint32_t partition; /* the nodes that it can talk to */
-	uint64_t reach_ms;  /* since when it reaches the arbiter beside the primary */
-	uint64_t quiet_ms;  /* since when no qarbd or bridge has been restarted */
-	uint64_t behind_ms; /* since when it is held beside a Pacemaker that runs */
-	uint64_t last_ms;   /* since when it has been the last node */
-	uint64_t blind_ms;  /* since when it has had neither the primary nor quorum */
-	uint64_t ready_ms;  /* since when nothing keeps it from serving */
-	uint64_t able_ms;   /* the same, except for a member whose Pacemaker is late */
+	bool now;	      /* it may serve at once */
+	bool after_boot;      /* also after a stop or a boot */
+	bool after_wait;      /* it may serve after five minutes */
+	bool was_primary;     /* and no other node has been since */
+	bool peer_is_joining; /* when it was last seen */
+	uint32_t partition;   /* the nodes that it can talk to */
+	uint64_t reach_ms;    /* since when it reaches the arbiter beside the primary */
+	uint64_t quiet_ms;    /* since when no qarbd or bridge has been restarted */
+	uint64_t behind_ms;   /* since when it is held beside a Pacemaker that runs */
+	uint64_t last_ms;     /* since when it has been the last node */
+	uint64_t blind_ms;    /* since when it has had neither the primary nor quorum */
+	uint64_t ready_ms;    /* since when nothing keeps it from serving */
+	uint64_t able_ms;     /* the same, except for a member whose Pacemaker is late */
 };
 
 struct data {

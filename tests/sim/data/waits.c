@@ -96,8 +96,12 @@ static void follow_last(struct data *d, uint32_t i)
 				!has(d, i, ISOLATED) && d->machine[1 - i].unable == UNABLE_STOPPED;
 	bool can_record = m->view.daemon && !has(d, i, READ_ONLY) && r->quiet_ms <= m->pacemaker_ms;
 
-	if ((others & machines_with(d, PACEMAKER_STARTED)) != 0)
+	if ((others & machines_with(d, PACEMAKER_STARTED)) != 0) {
 		r->after_boot = false;
+		r->peer_is_joining = (m->may_run & others) == 0;
+	}
+	/* Pacemaker does not fence a node that it loses during the join. */
+	can_record = can_record && !r->peer_is_joining;
 	if (track(d, &r->last_ms, (serves_alone || peer_has_stopped) && can_record) >= RECORDED_MS)
 		r->after_boot = true;
 }
