@@ -128,6 +128,8 @@ static void follow_heir(struct pair *p, const struct pair_hello *its)
 		give_way(p);
 	else if (both_run || takes || !RULE(an_heir_needs_both_pacemakers))
 		inherit(p);
+	else if (peer_is_primary(its) && RULE(a_primary_outdates_its_peer))
+		p->last.outdated = true;
 }
 
 static void follow_record(struct pair *p, const struct pair_hello *its)
