@@ -114,6 +114,11 @@ void last_overrule(struct pair *p)
 	inherit(p);
 }
 
+static bool is_overruled(const struct pair *p)
+{
+	return p->last.login_until_ms != 0;
+}
+
 static void follow_heir(struct pair *p, const struct pair_hello *its)
 {
 	/* One Pacemaker alone starts nothing beside a member, so no data has been copied. */
@@ -169,6 +174,10 @@ static bool has_replaced_peer(const struct pair *p)
 		return true;
 	if (!p->last.was_primary && (!runs_pacemaker(p) || !RULE(a_successor_is_last)))
 		return false;
+	/* The fencing of a peer that was never heard is not noted, but `qarbctl alone` says as
+	 * much. */
+	if (is_overruled(p) && RULE(alone_makes_a_last_node))
+		return true;
 	return p->peer.fenced || unable_ends_pacemaker(p->peer.hello.unable) ||
 	       !p->bridge.fences_first || !p->bridge.connected || decree_votes(&p->decree);
 }
@@ -195,9 +204,7 @@ static void run_alone(struct pair *p)
 /* It need not fence a node whose Pacemaker has stopped. */
 static bool peer_may_go_on(const struct pair *p)
 {
-	bool is_overruled = p->last.login_until_ms != 0;
-
-	return unable_ends_pacemaker(p->unable) && !p->held && !is_overruled;
+	return unable_ends_pacemaker(p->unable) && !p->held && !is_overruled(p);
 }
 
 void last_run(struct pair *p)
