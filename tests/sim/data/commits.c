@@ -110,21 +110,6 @@ static void excuse_failover(struct data *d, struct batch *b, uint32_t i)
 		data_say(d, i, "may lose the commits since %u (%s)", (unsigned)b->begin_ms, excuse);
 }
 
-void commits_promote(struct data *d, uint32_t i)
-{
-	for (uint32_t n = 0; n < d->commits.count; n++) {
-		const struct batch *b = &d->commits.batch[n];
-
-		if ((b->holders & bit_of(i)) == 0 && !b->may_be_lost &&
-		    (is_within_reach(d, b, i) || find_excuse(d, b, i) == nullptr))
-			data_blame(d,
-				   "commits are lost: node %u lacks those of node %u since %u, %s",
-				   i + 1, b->writer + 1, (unsigned)b->begin_ms,
-				   b->lack[i].met ? "when it lagged" : "when it was away");
-	}
-	remove_batches(d, is_lost);
-}
-
 /* returns: the nodes whose Pacemaker runs, unless node i can know that it shuts down. */
 static uint32_t seem_to_go_on(const struct data *d, uint32_t i)
 {
@@ -149,7 +134,8 @@ static void watch_lack(struct data *d, struct batch *b, uint32_t i)
 	uint32_t holders_in_ring = machines_ring(d, i) & b->holders;
 	uint64_t held_ms, alone_ms;
 
-	if (runs && (holders_in_ring & seem_to_go_on(d, i)) != 0)
+	if (runs && ((holders_in_ring & seem_to_go_on(d, i)) |
+		     (m->view.members & b->holders & d->commits.just_died)) != 0)
 		l->met = l->has_run_on = true;
 	/* The cluster goes on with what that Pacemaker has begun. */
 	for (EACH_NODE(k, d))
@@ -173,6 +159,23 @@ static void watch_lack(struct data *d, struct batch *b, uint32_t i)
 	if (!runs)
 		l->has_waited = max_u64(held_ms, host_has_qnetd ? 0 : alone_ms) >=
 				FIVE_MINUTES_LEAST_MS;
+}
+
+void commits_promote(struct data *d, uint32_t i)
+{
+	for (uint32_t n = 0; n < d->commits.count; n++) {
+		struct batch *b = &d->commits.batch[n];
+
+		if ((b->holders & bit_of(i)) == 0)
+			watch_lack(d, b, i);
+		if ((b->holders & bit_of(i)) == 0 && !b->may_be_lost &&
+		    (is_within_reach(d, b, i) || find_excuse(d, b, i) == nullptr))
+			data_blame(d,
+				   "commits are lost: node %u lacks those of node %u since %u, %s",
+				   i + 1, b->writer + 1, (unsigned)b->begin_ms,
+				   b->lack[i].met ? "when it lagged" : "when it was away");
+	}
+	remove_batches(d, is_lost);
 }
 
 /* Until corosync notices a cut, the primary takes the other side for unchanged. */
@@ -210,7 +213,7 @@ static void acknowledge(struct data *d, uint32_t primary)
 		b.lack[i].met = b.lack[i].has_run_on = was_beside;
 		b.lack[i].was_cut_off = d->machine[i].pacemaker_ms <= c->beside_ms[i] &&
 					d->now_ms < c->beside_ms[i] + FIVE_MINUTES_MOST_MS;
-		b.lack[i].was_unfenced = (d->machine[primary].may_run & bit_of(i)) != 0;
+		b.lack[i].was_unfenced = d->now_ms < c->unfenced_ms[primary] + SHOWN_MS;
 		if (newest != nullptr && ((!b.lack[i].was_cut_off && newest->lack[i].was_cut_off) ||
 					  b.lack[i].was_unfenced != newest->lack[i].was_unfenced))
 			changed |= bit_of(i);
@@ -269,7 +272,11 @@ void commits_run(struct data *d)
 {
 	struct commits *c = &d->commits;
 
+	c->just_died = c->running & ~machines_with(d, PACEMAKER_LATE);
+	c->running = machines_with(d, PACEMAKER_JOINED) & ~machines_with(d, PACEMAKER_STOPPING);
 	for (EACH_NODE(i, d)) {
+		if ((d->machine[i].may_run & ~bit_of(i)) != 0)
+			c->unfenced_ms[i] = d->now_ms;
 		if (machines_reach_arbiter(d, i))
 			c->reach_ms[i] = d->now_ms;
 		else

@@ -99,8 +99,11 @@ struct commits {
 	uint32_t seen_running; /* the nodes whose Pacemaker ran when the primary last heard them */
 	uint32_t stale;	       /* the nodes whose qarbd could not change its files beside a peer */
 	uint32_t shown;	       /* the primaries that could tell the arbiter */
-	uint64_t writes_ms[DATA_NODES_MAX];    /* since when */
-	uint64_t blind_ms;		       /* until then, some node may lack the arbiter */
+	uint64_t writes_ms[DATA_NODES_MAX]; /* since when */
+	uint64_t blind_ms;		    /* until then, some node may lack the arbiter */
+	uint32_t running;		    /* the nodes whose Pacemaker has joined, and goes on */
+	uint32_t just_died; /* those of the last tick that have lost power in this one */
+	uint64_t unfenced_ms[DATA_NODES_MAX];  /* when its Pacemaker last counted on another node */
 	uint64_t read_only_ms[DATA_NODES_MAX]; /* since when */
 	uint64_t beside_ms[DATA_NODES_MAX]; /* when its Pacemaker last ran beside the primary's */
 	uint64_t cut_ms[DATA_NODES_MAX];    /* when it last could not ask the arbiter */

@@ -90,6 +90,7 @@ static void follow_last(struct data *d, uint32_t i)
 	bool serves_alone = others == 0 && r->now && m->pacemaker == PACEMAKER_JOINED &&
 			    pacemaker_may_promote(d, i);
 	bool peer_has_stopped = others != 0 && r->was_primary &&
+				r->quiet_ms + RECORDED_MS <= m->role_ms &&
 				(others & machines_with(d, PACEMAKER_HELD)) == 0 &&
 				machines_ring(d, i) == m->view.members &&
 				has(d, 1 - i, NO_PACEMAKER) && !has(d, 1 - i, ISOLATED) &&
