@@ -147,8 +147,8 @@ struct data {
 
 #define EACH_NODE(i, d)                                                                            \
 	uint32_t i = 0;                                                                            \
-	i < (d)->nodes;                                                                            \
-	i++
+	(i) < (d)->nodes;                                                                          \
+	(i)++
 #define PICK(d, table) ((table)[rng_below(&(d)->rng, ARRAY_SIZE(table))])
 
 static inline uint32_t bit_of(uint32_t i)
