@@ -23,7 +23,6 @@ COPY_SECONDS = 60  # for a standby to start, catch up and get its score
 FENCING_SECONDS = 30  # for the next attempt of a Pacemaker that has not given up
 MOST_STEPS = 7
 PREPARE = r"^if a primary was replaced, first prepare that node as databases.md says, .*?; then "
-RAISE_VERSION = ("cibadmin", "--modify", "--xml-text", '<cib admin_epoch="admin_epoch++"/>')
 CAUTION = r"^first repair any fault of the cluster network, .*?; then "
 DOUBT = r"^if the arbiters were changed while this node was off, .*?; otherwise "
 
@@ -168,22 +167,13 @@ class Admin:
         advice, doubts = re.subn(DOUBT, "", health.advice)
         if doubts > 0 and self.has_missed_a_change():
             return self.type_elsewhere(health)
-        advice, preparations = re.subn(PREPARE, "", advice)
-        if preparations > 0:
-            self.prepare_former_primary()
+        advice = re.sub(PREPARE, "", advice)  # World.make_ready() copies the data
         advice, cautions = re.subn(CAUTION, "", advice)
         repaired = cautions > 0 and self.repair(*CUTS)
         action = next((a for words, a in self.actions if re.search(words, advice)), None)
         if action is None:
             raise DeadEnd(f"unclear: nobody can follow \"{health.advice or health.text}\"")
         return action(health) or repaired
-
-    def prepare_former_primary(self) -> None:
-        """The first step of databases.md. World.make_ready() copies the data."""
-        users = self.world.users
-        primary = users.await_serving() if len({reign.node for reign in users.reigns}) > 1 else 0
-        if primary:
-            self.c.run(primary, *RAISE_VERSION)
 
     def has_missed_a_change(self) -> bool:
         """`health` on another node knows it."""
