@@ -2,12 +2,14 @@
   PostgreSQL with streaming replication under PAF, and an address on the primary. Nothing prefers a node.
   With `workload: auto` the primary wins a split. Operations outlast the 21 s of the profile fast-patient.
   Without the transition-delay, a failover often takes a second longer.
+  A fenced node stays off, because a former primary that starts unprepared is fenced at each boot.
   databases.md has the whole procedure.
   SPDX-License-Identifier: GPL-2.0-or-later
 -->
 <configuration>
   <crm_config>
     <cluster_property_set id="cib-bootstrap-options">
+      <nvpair name="stonith-action" value="off" id="cib-bootstrap-options-stonith-action" />
       <nvpair name="transition-delay" value="250ms" id="cib-bootstrap-options-transition-delay" />
     </cluster_property_set>
   </crm_config>

@@ -45,10 +45,10 @@ lab_pg_create()
 	lab_pg "$standby" run 'pg_ctl -w stop'
 }
 
-# Give the database to Pacemaker: the template with this cluster's address and programs.
+# Give the database to Pacemaker: the template with this cluster's address, programs and stonith-action.
 lab_pg_configure()
 {
-	sed -e "s,192\.0\.2\.100,$LAB_PG_ADDRESS," -e "s,/usr/lib/postgresql/15/bin,$LAB_PG_BIN," \
+	sed -e "s,192\.0\.2\.100,$LAB_PG_ADDRESS," -e "s,/usr/lib/postgresql/15/bin,$LAB_PG_BIN," -e '/"stonith-action"/d' \
 		"$LAB_TOP/crm-snippets/templates/database.xml" >"$LAB_DIR/database.xml"
 	lab_in node1 cibadmin --modify --allow-create --xml-file /run/lab/database.xml ||
 		lab_fail "the CIB does not take the template"
