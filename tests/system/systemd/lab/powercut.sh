@@ -14,7 +14,7 @@ has_saved_score() { on "$1" grep "name=\"master-pg\" value=\"$2\"" /var/lib/pace
 health_has() { on "$1" qarbctl health | tr -s ' \n' ' ' | grep -e "$2"; }
 nobody_fenced_itself() { ! grep -E '(node.) fences \1' "$shared/events"; }
 # A boot does not end while Pacemaker is held.
-switch_on() { rm -f "$shared/$1.off" && within 90 on "$1" systemctl -q is-active corosync; }
+switch_on() { rm -f "$shared/$1.off" && within 90 on "$1" systemctl -q is-active basic.target 2>/dev/null; }
 is_held() { on "$1" sh -c 'test -e /run/qarb-wait/reason && ! pidof pacemakerd && ! systemctl is-active follower'; }
 waits_for() { health_has "$1" "cold_start waits for $2"; }
 

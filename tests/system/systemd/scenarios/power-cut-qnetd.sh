@@ -57,8 +57,10 @@ primary_is_late 5
 
 # Both start Pacemaker together.
 step "a constraint prefers node1" on node1 qarb-crm generate --resource pg-clone --policy follow-tie-breaker --apply
-fails_over node1 6
-step "the administrator stops the cluster on node1" on node1 pcs cluster stop --force
-make_standby node1
+fails_over node1 6 on node1 systemctl disable corosync corosync-qdevice pacemaker
+step "the unprepared node1 is fenced" within 120 is_down node1
+step "it stays off" throughout 5 is_down node1
+rejoin node1
+step "its cluster starts at boot again" on node1 systemctl enable corosync corosync-qdevice pacemaker
 # The last node starts alone.
 fails_over node2 7 on node2 pcs cluster stop --force
