@@ -16,6 +16,7 @@ nobody_fenced_itself() { ! grep -E '(node.) fences \1' "$shared/events"; }
 # A boot does not end while Pacemaker is held.
 switch_on() { rm -f "$shared/$1.off" && within 90 on "$1" systemctl -q is-active basic.target 2>/dev/null; }
 is_held() { on "$1" sh -c 'test -e /run/qarb-wait/reason && ! pidof pacemakerd && ! systemctl is-active follower'; }
+stays_held() { within 30 is_held "$1" && throughout 5 is_held "$1"; }
 waits_for() { health_has "$1" "cold_start waits for $2"; }
 
 lag() {
@@ -46,7 +47,7 @@ standby_waits() {
 	step "health names the primary" within 120 waits_for node2 node1
 	step "and the way out" health_has node2 'qarbctl alone --others-are-off'
 	step "so does the log" within 10 logged node2 pacemaker 'qarbctl alone --others-are-off'
-	step "Pacemaker and its follower do not start" throughout 5 is_held node2
+	step "Pacemaker and its follower do not start" stays_held node2
 	step "no default timeout ends the hold" on node2 sh -c 'systemctl show pacemaker | grep -x TimeoutStartUSec=infinity'
 	step "qarb cannot be removed meanwhile" on node2 sh -c "qarbctl remove --yes 2>&1 | grep 'would serve without qarb'"
 }

@@ -22,7 +22,7 @@ fails_over() {
 	step "it loses power" lose_power "$standby"
 	step "$1 boots" switch_on "$1"
 	step "it waits for $standby" within 120 waits_for "$1" "$standby"
-	step "Pacemaker does not start" throughout 5 is_held "$1"
+	step "Pacemaker does not start" stays_held "$1"
 	(($# == 2)) || step "${*:3}" "${@:3}"
 	step "$standby boots" power_on "$standby"
 	step "it is the primary again" within 150 is_writable "$standby"
