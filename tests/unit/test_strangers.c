@@ -49,7 +49,7 @@ static void start(const char *qnetd)
 	(void)snprintf(config.arbiter[0].device, sizeof(config.arbiter[0].device), "%s",
 		       qnetd != nullptr ? qnetd : "witness:w");
 	strangers_init(&s, m, &config, dir);
-	strangers_configure(&s, &config, dir);
+	strangers_configure(&s, &config);
 	strangers_take_group(&s, &alone);
 }
 
@@ -86,26 +86,17 @@ static void a_node_with_a_qnetd_yields_to_a_slot_also_after_a_boot(void **)
 	assert_false(withholds());
 }
 
-static void of_two_qnetds_the_older_file_yields_until_they_are_the_same(void **)
+/* The peer may just have got a new address of the same qnetd, or a wrong one. */
+static void no_node_yields_to_another_qnetd(void **)
 {
-	struct qnetd_notice own, peer;
-
 	start("qnetd:a:5403");
-	own = strangers_own_notice(&s);
-	peer = (struct qnetd_notice){ own.address_digest + 1, own.file_time_s - 1, false };
-	strangers_take_notice(&s, 2, &peer);
-	assert_false(withholds());
-	assert_true(members_contain(&s.known.differing, 2));
-	peer.file_time_s = own.file_time_s;
-	strangers_take_notice(&s, 2, &peer);
-	assert_false(withholds());
-	peer.file_time_s++;
-	strangers_take_notice(&s, 2, &peer);
-	assert_true(withholds());
-	peer.address_digest = own.address_digest;
-	strangers_take_notice(&s, 2, &peer);
+	strangers_take_notice(&s, 2, &(struct qnetd_notice){});
 	assert_false(withholds());
 	assert_int_equal(s.known.differing.count, 0);
+	strangers_take_hello(&s, 2, true);
+	assert_true(withholds());
+	strangers_take_notice(&s, 2, &(struct qnetd_notice){});
+	assert_false(withholds());
 	start("qnetd:a:5403");
 	assert_false(withholds());
 }
@@ -168,8 +159,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_teardown(a_node_with_a_qnetd_yields_to_a_slot_also_after_a_boot,
 					  forget_mark),
-		cmocka_unit_test_teardown(
-			of_two_qnetds_the_older_file_yields_until_they_are_the_same, forget_mark),
+		cmocka_unit_test_teardown(no_node_yields_to_another_qnetd, forget_mark),
 		cmocka_unit_test(corosync_qdevice_costs_the_vote_until_it_is_stopped),
 		cmocka_unit_test(a_qarbd_with_a_qnetd_costs_the_vote_unless_it_yields),
 		cmocka_unit_test(the_yes_of_a_qarbd_that_has_died_is_no_stranger),

@@ -21,7 +21,7 @@ enum {
 	RENEWAL_MAGIC = 0x4e524151, /* "QARN" */
 	RENEWAL_SIZE = 4 + 4 + 1 + 8 + 8 + UUID_SIZE + 8,
 	NOTICE_MAGIC = 0x51524151, /* "QARQ" */
-	NOTICE_SIZE = 4 + 4 + 8 + 1,
+	NOTICE_SIZE = 4 + 1,
 	PAIR_HELLO_MAGIC = 0x50524151, /* "QARP" */
 	PAIR_HELLO_SIZE_MAX = 128,
 };
@@ -188,8 +188,6 @@ static void walk_notice(struct codec *l, struct qnetd_notice *n)
 	uint32_t magic = NOTICE_MAGIC;
 
 	codec_u32(l, &magic);
-	codec_u32(l, &n->address_digest);
-	codec_u64(l, &n->file_time_s);
 	codec_bool(l, &n->yields);
 	l->failed |= magic != NOTICE_MAGIC;
 }

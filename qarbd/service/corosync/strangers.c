@@ -3,7 +3,6 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "base/crc32c.h"
 #include "qarbd/shared/log.h"
@@ -109,16 +108,14 @@ static void yield_to(struct strangers *s, uint32_t node_id)
 	set_yields(s, true);
 }
 
-void strangers_configure(struct strangers *s, const struct config *next, const char *file)
+void strangers_configure(struct strangers *s, const struct config *next)
 {
 	char own[STRANGERS_DIGEST_SIZE], marked[NAME_SIZE];
-	struct stat st;
 
 	/* The arbiters change only with a restart of the daemon. */
 	if (s->known.is_configured)
 		return;
 	s->known.is_configured = true;
-	s->known.file_time_s = stat(file, &st) == 0 ? (uint64_t)st.st_mtime : 0;
 	format_mark(next, own);
 	if (statefile_read(s->dir, STRANGERS_MARK, marked, sizeof(marked)) == RC_OK &&
 	    strcmp(marked, STRANGERS_NO_MARK) != 0) {
@@ -134,34 +131,20 @@ void strangers_configure(struct strangers *s, const struct config *next, const c
 
 struct qnetd_notice strangers_own_notice(const struct strangers *s)
 {
-	return (struct qnetd_notice){ address_digest(s->config), s->known.file_time_s,
-				      s->known.yields };
-}
-
-/* Any order that both nodes agree on is safe. A restore usually keeps the time of a file. */
-static bool has_older_file(const struct strangers *s, uint32_t node_id,
-			   const struct qnetd_notice *n)
-{
-	if (s->known.file_time_s != n->file_time_s)
-		return s->known.file_time_s < n->file_time_s;
-	return s->config->own_node_id > node_id;
+	return (struct qnetd_notice){ s->known.yields };
 }
 
 /* ---- messages ---- */
 
 void strangers_take_notice(struct strangers *s, uint32_t node_id, const struct qnetd_notice *n)
 {
-	bool has_qnetd = !policy_has_slots(&s->config->policy);
-
 	befriend(s, node_id);
-	if (has_qnetd && n->address_digest == address_digest(s->config)) {
+	if (!policy_has_slots(&s->config->policy)) {
 		set_yields(s, false);
 	} else {
 		note(&s->known.differing, node_id);
 		if (n->yields)
 			note(&s->known.yielding, node_id);
-		else if (has_qnetd && has_older_file(s, node_id, n))
-			yield_to(s, node_id);
 	}
 	publish(s);
 }

@@ -2,7 +2,8 @@
 /*
  * A stranger is a member that uses another arbiter than this node, as after a restore from an old
  * backup. In a split, each side would get the vote of its own arbiter. So one side withholds its
- * vote (protocol.md#strangers). Hellos already cover arbiters that both have slots.
+ * vote (protocol.md#strangers). Hellos already cover arbiters that both have slots. Two qnetds are
+ * not compared, because two addresses may be those of one server.
  *
  * All functions are for the service's thread for corosync.
  */
@@ -13,8 +14,6 @@
 
 /* A node with a qnetd sends this when a node joins the group, and when `yields` changes. */
 struct qnetd_notice {
-	uint32_t address_digest;
-	uint64_t file_time_s; /* of the corosync.conf with which its daemon has started */
 	bool yields;
 };
 
@@ -37,8 +36,8 @@ struct strangers {
 /* This goes on with what an earlier service process has published. */
 void strangers_init(struct strangers *s, struct shm *m, const struct config *config,
 		    const char *dir);
-/* Call this before the voter gets a configuration. in: file, the path of corosync.conf. */
-void strangers_configure(struct strangers *s, const struct config *next, const char *file);
+/* Call this before the voter gets a configuration. */
+void strangers_configure(struct strangers *s, const struct config *next);
 
 /* What has come through the process group. Messages of this node must be left out. */
 void strangers_take_group(struct strangers *s, const struct members *listeners);

@@ -74,7 +74,7 @@ static bool cluster_log_lines(const struct config_problems *p, uint32_t *logged,
 
 static void cluster_put_config(struct cluster *c)
 {
-	strangers_configure(&c->exchange.strangers, &c->next, "/etc/corosync/corosync.conf");
+	strangers_configure(&c->exchange.strangers, &c->next);
 	LATEST_PUT(&c->m->config, &c->next);
 	c->now = c->next;
 	shm_wake(c->m, PROC_SUPERVISOR);
