@@ -164,6 +164,13 @@ static void run_together(struct pair *p)
 	follow_record(p, &p->peer.hello);
 }
 
+/* Then no fencing is reported. A bridge that restarts will report it. */
+static bool lacks_bridge(const struct pair *p)
+{
+	return !p->bridge.connected &&
+	       (!p->last.has_had_bridge || !RULE(a_lost_bridge_fences_nobody));
+}
+
 /* Until it is fenced, a peer that is cut off from everything is still an heir. And a standby that
  * cannot fence is never promoted. */
 static bool has_replaced_peer(const struct pair *p)
@@ -179,7 +186,7 @@ static bool has_replaced_peer(const struct pair *p)
 	if (is_overruled(p) && RULE(alone_makes_a_last_node))
 		return true;
 	return p->peer.fenced || unable_ends_pacemaker(p->peer.hello.unable) ||
-	       !p->bridge.fences_first || !p->bridge.connected || decree_votes(&p->decree);
+	       !p->bridge.fences_first || lacks_bridge(p) || decree_votes(&p->decree);
 }
 
 static void run_alone(struct pair *p)
@@ -213,6 +220,7 @@ void last_run(struct pair *p)
 
 	if (l->record != RECORD_REMOVE)
 		l->removal_until_ms = p->now_ms + REMOVAL_AWAITED_MS;
+	l->has_had_bridge |= p->bridge.connected;
 	l->was_primary = l->was_primary || is_primary(p);
 	if (is_together(p))
 		run_together(p);

@@ -89,6 +89,9 @@ const struct data_story data_stories[] = {
 		GETS(PRIMARY, NO_POWER, 200), WAIT(150), GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(200) } },
 	{ .rule = "a_primary_outdates_its_peer", .arbiter = QNETD, .seed = 3009965 },
 	{ .rule = "alone_makes_a_last_node", .arbiter = QNETD, .seed = 3010859 },
+	{ "a_lost_bridge_fences_nobody", QNETD, 2, .step = {
+		GETS(NOBODY, NO_FENCING, 50), GETS(STANDBY, LAGGING, 5), WAIT(3), GETS(PRIMARY, NO_POWER, 200),
+		WAIT(15), GETS(STANDBY, NO_BRIDGE, 2), WAIT(10), GETS(STANDBY, NO_POWER, 30), WAIT(200) } },
 	{ "a_successor_is_last", QNETD, 2, .step = {
 		GETS(STANDBY, SLOW_PROMOTION, 100), GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(40),
 		GETS(STANDBY, NO_POWER, 10), WAIT(300) } },
