@@ -46,7 +46,7 @@ static const char *find_excuse(const struct data *d, const struct batch *b, uint
 
 	if (l->declared)
 		return "qarbctl alone";
-	if (b->by_previous || d->machine[i].view.is_previous)
+	if (b->by_previous || l->by_previous || d->machine[i].view.is_previous)
 		return "the previous release";
 	if ((d->commits.stale & bit_of(i)) != 0)
 		return "a known fault: its record could not be removed";
@@ -153,6 +153,8 @@ static void watch_lack(struct data *d, struct batch *b, uint32_t i)
 			 m->view.corosync && holders_in_ring == 0 &&
 				 (m->view.quorate ||
 				  d->now_ms < d->commits.reach_ms[i] + OUTAGE_MS));
+	if (!runs)
+		l->by_previous = m->view.is_previous;
 	if (!runs)
 		l->was_blind = !host_has_qnetd && held_ms != 0 &&
 			       d->commits.reach_ms[i] < l->held_ms + STARTED_MS;
@@ -275,13 +277,14 @@ void commits_run(struct data *d)
 	c->just_died = c->running & ~machines_with(d, PACEMAKER_LATE);
 	c->running = machines_with(d, PACEMAKER_JOINED) & ~machines_with(d, PACEMAKER_STOPPING);
 	for (EACH_NODE(i, d)) {
-		if ((d->machine[i].may_run & ~bit_of(i)) != 0)
+		if (((d->machine[i].may_run | machines_with(d, PACEMAKER_STARTED)) & ~bit_of(i)) !=
+		    0)
 			c->unfenced_ms[i] = d->now_ms;
 		if (machines_reach_arbiter(d, i))
 			c->reach_ms[i] = d->now_ms;
 		else
 			c->cut_ms[i] = d->now_ms;
-		if (has(d, i, CUT_OFF) || has(d, i, NO_ARBITER))
+		if (has(d, i, CUT_OFF) || has(d, i, NO_ARBITER) || has(d, i, ISOLATED))
 			c->blind_ms = d->now_ms + STARTED_MS;
 		watch_record(d, i);
 		if (d->machine[i].role == ROLE_PRIMARY) {

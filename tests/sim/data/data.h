@@ -76,6 +76,7 @@ struct lack {
 	bool has_waited;   /* it was held for five minutes beside such a node, or without one */
 	bool was_blind;	   /* and no arbiter could tell it that it is outdated */
 	bool was_unfenced; /* so the writer could not record that it is the last node */
+	bool by_previous;  /* the previous release has let its Pacemaker start */
 	bool declared;	   /* `qarbctl alone` */
 	uint64_t alone_ms; /* since when it could have seen such a node return */
 	uint64_t held_ms;  /* since when it is held beside one */
@@ -116,6 +117,7 @@ struct right {
 	bool after_boot;      /* also after a stop or a boot */
 	bool after_wait;      /* it may serve after five minutes */
 	bool was_primary;     /* and no other node has been since */
+	bool has_lost;	      /* another side has had quorum, and it has not been back */
 	bool peer_is_joining; /* when it was last seen */
 	uint32_t partition;   /* the nodes that it can talk to */
 	uint64_t reach_ms;    /* since when it reaches the arbiter beside the primary */

@@ -13,6 +13,7 @@ enum {
 	PATIENCE_MS = 180000,  /* for a lease, dc-deadtime, a fencing and a promotion */
 	LONG_WAIT_MS = 490000, /* the same after five minutes */
 	JOINING_MS = 30000,
+	HELLO_MS = 800, /* for the removal of a record, and the hello that tells of it */
 };
 
 static uint32_t powered(const struct data *d)
@@ -51,7 +52,8 @@ static bool is_successor(const struct data *d, uint32_t primary, uint32_t i)
 		return false;
 	if (p->pacemaker == PACEMAKER_STOPPING && !has(d, primary, READ_ONLY))
 		return d->right[i].quiet_ms <= m->pacemaker_ms &&
-		       m->pacemaker_ms <= p->pacemaker_ms;
+		       m->pacemaker_ms <= p->pacemaker_ms &&
+		       d->now_ms >= m->pacemaker_ms + HELLO_MS;
 	return commits_replicate(d, primary, i) &&
 	       d->now_ms >= max_u64(m->role_ms, d->right[i].quiet_ms) + SETTLED_MS;
 }
@@ -65,7 +67,10 @@ static void follow_primary(struct data *d, uint32_t primary)
 		bool is_known;
 
 		if (i == primary) {
-			r->now = r->was_primary = true;
+			r->has_lost = has_quorum_without(d, i) ||
+				      (r->has_lost && p->view.members != machines_ring(d, i));
+			r->was_primary = true;
+			r->now = !r->has_lost;
 			continue;
 		}
 		if (is_successor(d, primary, i))
