@@ -3,6 +3,7 @@
   With `workload: auto` the primary wins a split. Operations outlast the 21 s of the profile fast-patient.
   Without the transition-delay, a failover often takes a second longer.
   A fenced node stays off, because a former primary that starts unprepared is fenced at each boot.
+  Since Pacemaker 3.0.2, stonith-action is also called fencing-action.
   databases.md has the whole procedure.
   SPDX-License-Identifier: GPL-2.0-or-later
 -->
