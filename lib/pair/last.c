@@ -168,7 +168,7 @@ static void run_together(struct pair *p)
 static bool lacks_bridge(const struct pair *p)
 {
 	return !p->bridge.connected &&
-	       (!p->last.has_had_bridge || !RULE(a_lost_bridge_fences_nobody));
+	       (!p->last.bridge.was_connected || !RULE(a_lost_bridge_fences_nobody));
 }
 
 /* Until it is fenced, a peer that is cut off from everything is still an heir. And a standby that
@@ -220,7 +220,7 @@ void last_run(struct pair *p)
 
 	if (l->record != RECORD_REMOVE)
 		l->removal_until_ms = p->now_ms + REMOVAL_AWAITED_MS;
-	l->has_had_bridge |= p->bridge.connected;
+	(void)bridge_past_note(&l->bridge, &p->bridge);
 	l->was_primary = l->was_primary || is_primary(p);
 	if (is_together(p))
 		run_together(p);
