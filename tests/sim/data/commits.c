@@ -153,14 +153,13 @@ static void watch_lack(struct data *d, struct batch *b, uint32_t i)
 			 m->view.corosync && holders_in_ring == 0 &&
 				 (m->view.quorate ||
 				  d->now_ms < d->commits.reach_ms[i] + OUTAGE_MS));
-	if (!runs)
-		l->by_previous = m->view.is_previous;
-	if (!runs)
-		l->was_blind = !host_has_qnetd && held_ms != 0 &&
-			       d->commits.reach_ms[i] < l->held_ms + STARTED_MS;
-	if (!runs)
-		l->has_waited = max_u64(held_ms, host_has_qnetd ? 0 : alone_ms) >=
-				FIVE_MINUTES_LEAST_MS;
+	if (runs)
+		return;
+	/* These are as they were when its Pacemaker started. */
+	l->by_previous = m->view.is_previous;
+	l->was_blind = !host_has_qnetd && held_ms != 0 &&
+		       d->commits.reach_ms[i] < l->held_ms + STARTED_MS;
+	l->has_waited = max_u64(held_ms, host_has_qnetd ? 0 : alone_ms) >= FIVE_MINUTES_LEAST_MS;
 }
 
 void commits_promote(struct data *d, uint32_t i)
