@@ -209,24 +209,25 @@ static void run_alone(struct pair *p)
 }
 
 /* It need not fence a node whose Pacemaker has stopped. */
-static bool peer_may_go_on(const struct pair *p)
+static bool peer_may_go_on(const struct pair *p, bool has_ended)
 {
-	return unable_ends_pacemaker(p->unable) && !p->held && !is_overruled(p);
+	return (has_ended || unable_ends_pacemaker(p->unable)) && !p->held && !is_overruled(p);
 }
 
 void last_run(struct pair *p)
 {
 	struct pair_last *l = &p->last;
+	bool has_ended = bridge_past_note(&l->bridge, &p->bridge) &&
+			 RULE(a_short_run_leaves_no_heir);
 
 	if (l->record != RECORD_REMOVE)
 		l->removal_until_ms = p->now_ms + REMOVAL_AWAITED_MS;
-	(void)bridge_past_note(&l->bridge, &p->bridge);
 	l->was_primary = l->was_primary || is_primary(p);
 	if (is_together(p))
 		run_together(p);
 	else if (is_alone(p))
 		run_alone(p);
-	if (peer_may_go_on(p) && RULE(an_heir_ends_with_pacemaker))
+	if (peer_may_go_on(p, has_ended) && RULE(an_heir_ends_with_pacemaker))
 		l->heir.until_ms = 0;
 	if (last_bars(p))
 		silence_end(p);

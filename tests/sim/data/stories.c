@@ -88,6 +88,7 @@ const struct data_story data_stories[] = {
 		GETS(NOBODY, NO_FENCING, 30), GETS(STANDBY, ISOLATED, 90), GETS(STANDBY, CUT_OFF, 90), WAIT(15),
 		GETS(PRIMARY, NO_POWER, 200), WAIT(150), GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(200) } },
 	{ .rule = "a_primary_outdates_its_peer", .arbiter = QNETD, .seed = 3009965 },
+	{ .rule = "a_short_run_leaves_no_heir", .arbiter = QNETD, .seed = 6019030 },
 	{ .rule = "alone_makes_a_last_node", .arbiter = QNETD, .seed = 3010859 },
 	{ "a_lost_bridge_fences_nobody", QNETD, 2, .step = {
 		GETS(NOBODY, NO_FENCING, 50), GETS(STANDBY, LAGGING, 5), WAIT(3), GETS(PRIMARY, NO_POWER, 200),
