@@ -111,7 +111,7 @@ make_standby() {
 
 rejoin() {
 	# The addresses of a test machine outlast its power.
-	nsenter --net="$lab/$1/net" ip address del "$address/24" dev eth0 2>/dev/null || :
+	step "$1 has forgotten the address" nsenter --net="$lab/$1/net" ip address del "$address/24" dev eth0
 	step "$1 boots" power_on "$1"
 	make_standby "$1"
 }

@@ -60,7 +60,8 @@ step "a constraint prefers node1" on node1 qarb-crm generate --resource pg-clone
 fails_over node1 6 on node1 systemctl disable corosync corosync-qdevice pacemaker
 step "the unprepared node1 is fenced" within 120 is_down node1
 step "it stays off" throughout 5 is_down node1
-rejoin node1
+step "it boots" power_on node1
+make_standby node1
 step "its cluster starts at boot again" on node1 systemctl enable corosync corosync-qdevice pacemaker
 # The last node starts alone.
 fails_over node2 7 on node2 pcs cluster stop --force
