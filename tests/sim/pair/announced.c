@@ -159,6 +159,8 @@ static enum excuse find_excuse(const struct world *w, uint32_t i, enum charge ch
 	}
 	if (is_within(w, n->announced.together_ms, 0))
 		return EXCUSE_NEW_RING;
+	if (w->plan->has_data && n->corosync.declared) /* its peer has not stayed off */
+		return EXCUSE_ANY_DEVICE;
 	if (has_lease(w, n)) {
 		if (charge == CHARGE_CUT_OFF)
 			return EXCUSE_HOLDER_LEASE;

@@ -105,6 +105,9 @@ void world_judge_yes(struct world *w, uint32_t i)
 		return;
 	if (world_stock_excuses(w, gainer))
 		return;
+	/* The limit `any-device`: a node that was declared off has not stayed off. */
+	if (w->plan->has_data && w->node[1 - gainer].corosync.declared)
+		return;
 	if (n->doomed || other->doomed || is_left_to_sbd(w, n) || is_left_to_sbd(w, other))
 		w->left_to_fencing = true;
 	else
