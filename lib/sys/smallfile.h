@@ -30,6 +30,9 @@ bool smallfile_replace_like(int dir, const char *name, const char *text, const s
 #define STATE_DIR "/var/lib/qarb"
 /* With a qnetd: no other node can have served after this one (lib/pair/last.c). */
 #define LAST_NODE_FILE "last-node"
+/* With slots: other nodes may have served on, and no arbiter could note that (core/grant/cold.c).
+ */
+#define OLD_DATA_FILE "old-data"
 /* `qarbctl alone` has given up the data of the missing nodes. The fence bridge removes it. */
 #define WENT_ON_PATH "/run/qarb-went-on"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Stores what lib/pair/last.c decides. What fails is tried again at the next call. */
+/* Stores what the decider knows of who served last. What fails is tried again at the next call. */
 #include "qarbd/service/service.h"
 
 #include <errno.h>
@@ -8,37 +8,48 @@
 #include "qarbd/shared/log.h"
 #include "sys/smallfile.h"
 
-#define LAST_RECORD_TEXT "may start alone"
+struct record_file {
+	const char *name, *text;
+	enum record_order stored, failed;
+};
 
-static enum rc last_record_store(const char *dir, enum last_record order)
+static enum rc store(const char *dir, const struct record_file *f, enum record_order order)
 {
 	if (order == RECORD_WRITE)
-		return statefile_write(dir, LAST_NODE_FILE, LAST_RECORD_TEXT);
-	return statefile_remove(dir, LAST_NODE_FILE);
+		return statefile_write(dir, f->name, f->text);
+	return statefile_remove(dir, f->name);
+}
+
+static void follow(struct shm *m, struct shm_record *r, const char *dir, struct record_file *f)
+{
+	enum record_order order = atomic_load(&r->order);
+	char line[32];
+	bool recorded;
+
+	if (order == RECORD_AS_IT_IS) {
+		recorded = statefile_read(dir, f->name, line, sizeof(line)) == RC_OK;
+	} else if (order == f->stored || store(dir, f, order) == RC_OK) {
+		f->stored = order;
+		f->failed = RECORD_AS_IT_IS;
+		recorded = order == RECORD_WRITE;
+	} else {
+		if (order != f->failed)
+			log_warning("%s/%s cannot be %s: %s", dir, f->name,
+				    order == RECORD_WRITE ? "written" : "removed", strerror(errno));
+		f->stored = RECORD_AS_IT_IS;
+		f->failed = order;
+		/* Even a write that fails may leave the file. */
+		recorded = order == RECORD_WRITE || atomic_load(&r->is_stored);
+	}
+	if (atomic_exchange(&r->is_stored, recorded) != recorded)
+		shm_wake(m, PROC_DECIDER);
 }
 
 void last_record_follow(struct shm *m, const char *dir)
 {
-	static enum last_record stored, failed;
-	enum last_record order = atomic_load(&m->last_record);
-	char line[sizeof(LAST_RECORD_TEXT) + 2];
-	bool recorded;
+	static struct record_file last_node = { .name = LAST_NODE_FILE, .text = "may start alone" };
+	static struct record_file outdated = { .name = OLD_DATA_FILE, .text = "may have old data" };
 
-	if (order == RECORD_AS_IT_IS) {
-		recorded = statefile_read(dir, LAST_NODE_FILE, line, sizeof(line)) == RC_OK;
-	} else if (order == stored || last_record_store(dir, order) == RC_OK) {
-		stored = order;
-		failed = RECORD_AS_IT_IS;
-		recorded = order == RECORD_WRITE;
-	} else {
-		if (order != failed)
-			log_warning("%s/" LAST_NODE_FILE " cannot be %s: %s", dir,
-				    order == RECORD_WRITE ? "written" : "removed", strerror(errno));
-		stored = RECORD_AS_IT_IS;
-		failed = order;
-		/* Even a write that fails may leave the file. */
-		recorded = order == RECORD_WRITE || atomic_load(&m->recorded_last);
-	}
-	if (atomic_exchange(&m->recorded_last, recorded) != recorded)
-		shm_wake(m, PROC_DECIDER);
+	follow(m, &m->last_node, dir, &last_node);
+	follow(m, &m->outdated, dir, &outdated);
 }

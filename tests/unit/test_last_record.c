@@ -5,6 +5,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 #include <cmocka.h>
 
@@ -13,7 +14,7 @@
 
 enum { PATIENCE_MS = 30000 };
 
-static _Atomic bool is_stored = true, is_read_only;
+static _Atomic bool is_stored = true, is_outdated, is_read_only;
 static _Atomic uint32_t refusals;
 static struct shm *m;
 
@@ -21,39 +22,43 @@ enum rc __wrap_statefile_read(const char *dir, const char *name, char *line, siz
 enum rc __wrap_statefile_write(const char *dir, const char *name, const char *text);
 enum rc __wrap_statefile_remove(const char *dir, const char *name);
 
-enum rc __wrap_statefile_read(const char *, const char *, char *, size_t)
+static _Atomic bool *file_of(const char *name)
 {
-	return is_stored ? RC_OK : RC_AGAIN;
+	return strcmp(name, OLD_DATA_FILE) == 0 ? &is_outdated : &is_stored;
 }
 
-static enum rc store(bool present)
+enum rc __wrap_statefile_read(const char *, const char *name, char *, size_t)
+{
+	return *file_of(name) ? RC_OK : RC_AGAIN;
+}
+
+static enum rc store(const char *name, bool present)
 {
 	if (is_read_only) {
 		refusals++;
 		return RC_AGAIN;
 	}
-	is_stored = present;
+	*file_of(name) = present;
 	return RC_OK;
 }
 
-enum rc __wrap_statefile_write(const char *, const char *, const char *)
+enum rc __wrap_statefile_write(const char *, const char *name, const char *)
 {
-	return store(true);
+	return store(name, true);
 }
 
-enum rc __wrap_statefile_remove(const char *, const char *)
+enum rc __wrap_statefile_remove(const char *, const char *name)
 {
-	return store(false);
+	return store(name, false);
 }
 
 #define AWAIT(condition)                                                                           \
 	for (int ms = 0; !(condition); ms++)                                                       \
 	assert_true(ms < PATIENCE_MS && poll(nullptr, 0, 1) == 0)
 
-static void order(enum last_record record)
+static void order(enum record_order record)
 {
-	atomic_store(&m->last_record, record);
-	shm_wake(m, PROC_FILES);
+	shm_order_record(m, &m->last_node, record);
 }
 
 static void the_record_is_known_before_the_decider_starts(void **)
@@ -61,16 +66,16 @@ static void the_record_is_known_before_the_decider_starts(void **)
 	m = shm_create();
 	assert_int_equal(saved_cib_start(m), RC_OK);
 	AWAIT(LATEST_COUNT(&m->fences_first_reason) != 0);
-	assert_true(m->recorded_last);
+	assert_true(m->last_node.is_stored);
 }
 
 static void each_order_is_stored_and_then_reported(void **)
 {
 	order(RECORD_REMOVE);
-	AWAIT(!m->recorded_last);
+	AWAIT(!m->last_node.is_stored);
 	assert_false(is_stored);
 	order(RECORD_WRITE);
-	AWAIT(m->recorded_last);
+	AWAIT(m->last_node.is_stored);
 	assert_true(is_stored);
 }
 
@@ -79,10 +84,18 @@ static void a_record_counts_until_its_removal_has_succeeded(void **)
 	is_read_only = true;
 	order(RECORD_REMOVE);
 	AWAIT(refusals >= 2);
-	assert_true(m->recorded_last);
+	assert_true(m->last_node.is_stored);
 	is_read_only = false;
-	order(RECORD_REMOVE);
-	AWAIT(!m->recorded_last);
+	shm_wake(m, PROC_FILES);
+	AWAIT(!m->last_node.is_stored);
+	assert_false(is_stored);
+}
+
+static void an_outdated_node_has_another_file(void **)
+{
+	shm_order_record(m, &m->outdated, RECORD_WRITE);
+	AWAIT(m->outdated.is_stored);
+	assert_true(is_outdated);
 	assert_false(is_stored);
 }
 
@@ -92,6 +105,7 @@ int main(void)
 		cmocka_unit_test(the_record_is_known_before_the_decider_starts),
 		cmocka_unit_test(each_order_is_stored_and_then_reported),
 		cmocka_unit_test(a_record_counts_until_its_removal_has_succeeded),
+		cmocka_unit_test(an_outdated_node_has_another_file),
 	};
 
 	return cmocka_run_group_tests(tests, nullptr, nullptr);

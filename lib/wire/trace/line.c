@@ -122,6 +122,7 @@ static void walk_bridge(struct line_codec *l, struct bridge_facts *f)
 	f->running = line_codec_option(l, " running", f->running);
 	f->has_roles = line_codec_option(l, " has_roles", f->has_roles);
 	f->recorded_last = line_codec_option(l, " recorded_last", f->recorded_last);
+	f->recorded_outdated = line_codec_option(l, " recorded_outdated", f->recorded_outdated);
 }
 
 /* The text of the report affects no decision, so it is not recorded. */

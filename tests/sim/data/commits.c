@@ -10,6 +10,7 @@ enum {
 	CATCH_UP_MS = 2000,
 	REMOVAL_MS = 7000,
 	STARTED_MS = 15000, /* a new qarbd may not write at once */
+	NOTICED_MS = 16000, /* a node that rests has missed the arbiter */
 	SHOWN_MS = 2000,    /* for the bridge's report, and a write */
 	/* Clocks drift, and corosync needs some seconds to notice a change. */
 	FIVE_MINUTES_LEAST_MS = 280000,
@@ -25,6 +26,15 @@ uint32_t commits_newest(const struct data *d, uint32_t set)
 	return (uint32_t)__builtin_ctz(set);
 }
 
+bool commits_are_newer(const struct data *d, uint32_t set, uint32_t i)
+{
+	for (uint32_t n = 0; n < d->commits.count; n++)
+		if ((d->commits.batch[n].holders & set) != 0 &&
+		    (d->commits.batch[n].holders & bit_of(i)) == 0)
+			return true;
+	return false;
+}
+
 bool commits_replicate(const struct data *d, uint32_t primary, uint32_t standby)
 {
 	const struct machine *m = &d->machine[standby];
@@ -37,6 +47,7 @@ void commits_declare(struct data *d, uint32_t i)
 {
 	for (uint32_t n = 0; n < d->commits.count; n++)
 		d->commits.batch[n].lack[i].declared = true;
+	d->commits.given_up = machines_all(d) & ~bit_of(i);
 }
 
 /* returns: the cost or limit by which node i may go on without this batch, or nullptr. */
@@ -46,6 +57,8 @@ static const char *find_excuse(const struct data *d, const struct batch *b, uint
 
 	if (l->declared)
 		return "qarbctl alone";
+	if (host_has_qnetd && (d->commits.given_up & bit_of(i)) != 0)
+		return "any-device: a node that was declared off has not stayed off";
 	if (b->by_previous || l->by_previous || d->machine[i].view.is_previous)
 		return "the previous release";
 	if ((d->commits.stale & bit_of(i)) != 0)
@@ -58,7 +71,7 @@ static const char *find_excuse(const struct data *d, const struct batch *b, uint
 		return "asynchronous: the standby was cut off from everything";
 	if (l->has_waited && (l->met || l->was_blind || (host_has_qnetd && l->was_unfenced)))
 		return "newest-data: the primary or its Pacemaker has not returned in time";
-	if (!host_has_qnetd && !b->is_shown)
+	if (!host_has_qnetd && !b->is_shown && (d->commits.stopped_blind & bit_of(i)) == 0)
 		return "a known fault: the arbiter has not heard of that primary";
 	return nullptr;
 }
@@ -233,6 +246,7 @@ static void replicate(struct data *d, uint32_t primary)
 		if (!commits_replicate(d, primary, i))
 			continue;
 		d->machine[i].was_replaced = false;
+		d->commits.given_up &= ~bit_of(i);
 		for (uint32_t n = 0; n < d->commits.count; n++)
 			if ((d->commits.batch[n].holders & bit_of(primary)) != 0)
 				d->commits.batch[n].holders |= bit_of(i);
@@ -269,6 +283,22 @@ static void watch_slot(struct data *d, uint32_t i)
 		b->is_shown |= b->writer == i && (c->shown & bit_of(i)) != 0;
 }
 
+/* Such a node knows that no slot shows what the other nodes do from then on. */
+static void watch_stop(struct data *d, uint32_t i)
+{
+	const struct machine *m = &d->machine[i];
+	struct commits *c = &d->commits;
+
+	if (m->pacemaker == PACEMAKER_JOINED && m->view.members != bit_of(i))
+		c->stopped_blind &= ~bit_of(i);
+	else if (m->pacemaker == PACEMAKER_STOPPING && m->view.quorate &&
+		 m->view.members != bit_of(i) &&
+		 d->right[i].quiet_ms + STARTED_MS <= m->pacemaker_ms &&
+		 c->reach_ms[i] + NOTICED_MS <= m->pacemaker_ms &&
+		 d->now_ms >= m->pacemaker_ms + SECOND_MS)
+		c->stopped_blind |= bit_of(i);
+}
+
 void commits_run(struct data *d)
 {
 	struct commits *c = &d->commits;
@@ -276,7 +306,10 @@ void commits_run(struct data *d)
 	c->just_died = c->running & ~machines_with(d, PACEMAKER_LATE);
 	c->running = machines_with(d, PACEMAKER_JOINED) & ~machines_with(d, PACEMAKER_STOPPING);
 	for (EACH_NODE(i, d)) {
-		if (((d->machine[i].may_run | machines_with(d, PACEMAKER_STARTED)) & ~bit_of(i)) !=
+		const struct machine *m = &d->machine[i];
+		uint32_t unnoticed = m->view.members & ~machines_ring(d, i);
+
+		if (((m->may_run | unnoticed | machines_with(d, PACEMAKER_STARTED)) & ~bit_of(i)) !=
 		    0)
 			c->unfenced_ms[i] = d->now_ms;
 		if (machines_reach_arbiter(d, i))
@@ -286,7 +319,8 @@ void commits_run(struct data *d)
 		if (has(d, i, CUT_OFF) || has(d, i, NO_ARBITER) || has(d, i, ISOLATED))
 			c->blind_ms = d->now_ms + STARTED_MS;
 		watch_record(d, i);
-		if (d->machine[i].role == ROLE_PRIMARY) {
+		watch_stop(d, i);
+		if (m->role == ROLE_PRIMARY) {
 			acknowledge(d, i);
 			replicate(d, i);
 		}

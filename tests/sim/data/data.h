@@ -97,9 +97,12 @@ struct batch {
 struct commits {
 	uint32_t count;
 	struct batch batch[DATA_BATCHES_MAX];
-	uint32_t seen_running; /* the nodes whose Pacemaker ran when the primary last heard them */
-	uint32_t stale;	       /* the nodes whose qarbd could not change its files beside a peer */
-	uint32_t shown;	       /* the primaries that could tell the arbiter */
+	uint32_t seen_running;	/* the nodes whose Pacemaker ran when the primary last heard them */
+	uint32_t stale;		/* the nodes whose qarbd could not change its files beside a peer */
+	uint32_t stopped_blind; /* the nodes whose Pacemaker has stopped during an outage of the
+				   arbiter */
+	uint32_t given_up;	/* by `qarbctl alone` on another node, until they replicate again */
+	uint32_t shown;		/* the primaries that could tell the arbiter */
 	uint64_t writes_ms[DATA_NODES_MAX]; /* since when */
 	uint64_t blind_ms;		    /* until then, some node may lack the arbiter */
 	uint32_t running;		    /* the nodes whose Pacemaker has joined, and goes on */
@@ -234,6 +237,8 @@ void bridge_run(struct data *d, uint32_t i);
 /* commits.c: the copies, and the judge "no commit is lost" */
 /* returns: the node of that set with the newest copy. */
 uint32_t commits_newest(const struct data *d, uint32_t set);
+/* Has a node of that set a commit that node i lacks? */
+bool commits_are_newer(const struct data *d, uint32_t set, uint32_t i);
 bool commits_replicate(const struct data *d, uint32_t primary, uint32_t standby);
 void commits_declare(struct data *d, uint32_t i);
 void commits_promote(struct data *d, uint32_t i);

@@ -51,7 +51,7 @@ void host_set_faults(const struct host_faults *faults);
 struct host_view host_view(uint32_t i);
 /* returns: false if no decider of this release runs there. */
 bool host_status(uint32_t i, struct arb_status *status);
-/* The host adds recorded_last. */
+/* The host adds the facts of its files. */
 void host_report(uint32_t i, const struct bridge_facts *facts);
 void host_report_fenced(uint32_t i, uint32_t target);
 

@@ -216,7 +216,7 @@ static void turn_read_only(struct data *d, uint32_t i)
 	begin(d, i, READ_ONLY, some_ms(d));
 }
 
-/* The administrator keeps the other nodes off for a minute. */
+/* The administrator keeps the other nodes off for at least a minute. */
 static void declare_alone(struct data *d, uint32_t i)
 {
 	for (EACH_NODE(k, d))

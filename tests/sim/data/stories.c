@@ -115,6 +115,12 @@ const struct data_story data_stories[] = {
 	{ "a_primary_outdates_a_loser", SLOTS, 2, .step = {
 		GETS(NOBODY, NO_FENCING, 60), GETS(STANDBY, ISOLATED, 60), WAIT(50),
 		GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(200) } },
+	{ "a_stop_in_an_outage_outdates", SLOTS, 2, .step = {
+		GETS(NOBODY, NO_ARBITER, 200), WAIT(60), GETS(STANDBY, NO_PACEMAKER, 150), WAIT(100),
+		ALL_LOSE_POWER(FOR_GOOD, 10), WAIT(500) } },
+	{ "a_stop_in_an_outage_outdates", SLOTS, 2, .step = {
+		GETS(NOBODY, NO_ARBITER, 200), WAIT(60), GETS(PRIMARY, NO_PACEMAKER, 150), WAIT(100),
+		ALL_LOSE_POWER(10, FOR_GOOD), WAIT(500) } },
 	{ "a_later_ring_counts", SLOTS, 2, .step = {
 		STANDBY_IS_AWAY(35), GETS(NOBODY, NO_ARBITER, 100), WAIT(70),
 		GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(300) } },
@@ -122,7 +128,7 @@ const struct data_story data_stories[] = {
 		GETS(NOBODY, NO_FENCING, 50), GETS(STANDBY, LAGGING, 5), WAIT(3),
 		GETS(PRIMARY, NO_POWER, 200), WAIT(25), GETS(STANDBY, NO_POWER, 30), WAIT(200) } },
 	SEED(a_short_run_leaves_a_node_cold, 102211),
-	SEED(the_primary_needs_no_last_vote, 435),
+	SEED(the_primary_needs_no_last_vote, 524),
 	{ "a_lost_bridge_starts_no_pacemaker", SLOTS, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, NO_POWER, 20), GETS(PRIMARY, LATE, 700), WAIT(100),
 		GETS(STANDBY, NO_BRIDGE, 2), WAIT(620) } },

@@ -132,6 +132,12 @@ static void follow_node(struct data *d, uint32_t i)
 		r->after_wait = false;
 	if (track(d, &r->blind_ms, is_blind) > BLIND_MS && host_has_qnetd)
 		r->now = false;
+	/* It cannot tell the arbiter whether the other members go on. */
+	if (!host_has_qnetd && m->pacemaker == PACEMAKER_STOPPING && m->view.members != bit_of(i) &&
+	    (has(d, i, CUT_OFF) || has(d, i, NO_ARBITER)))
+		r->after_boot = false;
+	if (has_quorum_without(d, i) && m->role != ROLE_PRIMARY)
+		r->was_primary = false;
 	if (has_quorum_without(d, i) || is_in_contest(d, i))
 		r->now = r->after_boot = r->after_wait = false;
 }
@@ -152,6 +158,8 @@ static void judge_node(struct data *d, uint32_t i)
 	if (partition != r->partition || (partition != machines_all(d) && d->nodes > 2))
 		is_able = false;
 	r->partition = partition;
+	/* A wait for a member with newer commits is not needless. */
+	may_wait = may_wait && !commits_are_newer(d, partition, i);
 	if (track(d, &r->ready_ms,
 		  is_able && has_right && (partition & ~machines_with(d, PACEMAKER_HELD)) == 0) >
 	    PATIENCE_MS)

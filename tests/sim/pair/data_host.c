@@ -53,8 +53,8 @@ static bool runs_today(uint32_t i)
 static void run_record(uint32_t i)
 {
 	struct record *r = &records[i];
-	enum last_record order = runs_today(i) ? world.node[i].daemon.pair.last.record
-					       : RECORD_AS_IT_IS;
+	enum record_order order = runs_today(i) ? world.node[i].daemon.pair.last.record
+						: RECORD_AS_IT_IS;
 	bool wanted = order == RECORD_AS_IT_IS ? r->on_disk : order == RECORD_WRITE;
 
 	if (wanted == r->on_disk || (faults.read_only & 1U << i) != 0)

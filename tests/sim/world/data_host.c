@@ -11,6 +11,7 @@ const bool host_has_qnetd = false;
 static struct world world;
 static struct host_faults faults;
 static struct host_view views[NODES_MAX];
+static bool recorded_outdated[NODES_MAX];
 
 void host_open(struct rng *r, uint32_t nodes, const struct release *previous, bool verbose)
 {
@@ -19,6 +20,7 @@ void host_open(struct rng *r, uint32_t nodes, const struct release *previous, bo
 
 	memset(w, 0, sizeof(*w));
 	memset(views, 0, sizeof(views));
+	memset(recorded_outdated, 0, sizeof(recorded_outdated));
 	faults = (struct host_faults){};
 	w->class = CLASS_STORY;
 	w->story = w->plain = w->has_data = true;
@@ -48,9 +50,25 @@ void host_close(void)
 	world_close(&world);
 }
 
+static bool runs_today(const struct node *n)
+{
+	return n->proc[PROC_DECIDER].alive && !is_previous(n->release);
+}
+
+/* The disk follows within a tick, so a power cut can lose the last order. */
+static void run_record(uint32_t i)
+{
+	const struct node *n = &world.node[i];
+
+	if (runs_today(n) && arb_outdated_record(n->decider.arb) != RECORD_AS_IT_IS)
+		recorded_outdated[i] = arb_outdated_record(n->decider.arb) == RECORD_WRITE;
+}
+
 const char *host_run_until(uint64_t now_ms)
 {
 	queue_run(&world, now_ms * MS);
+	for (uint32_t i = 0; i < world.nodes; i++)
+		run_record(i);
 	return world.violation.found ? world.violation.why : nullptr;
 }
 
@@ -133,7 +151,7 @@ bool host_status(uint32_t i, struct arb_status *status)
 {
 	struct node *n = &world.node[i];
 
-	if (!n->proc[PROC_DECIDER].alive || is_previous(n->release))
+	if (!runs_today(n))
 		return false;
 	arb_report(n->decider.arb, clock_local_ms(&world, n), status);
 	return true;
@@ -142,10 +160,12 @@ bool host_status(uint32_t i, struct arb_status *status)
 void host_report(uint32_t i, const struct bridge_facts *facts)
 {
 	struct node *n = &world.node[i];
+	struct bridge_facts f = *facts;
 
-	if (memcmp(&n->fence.bridge.facts, facts, offsetof(struct bridge_facts, node)) == 0)
+	f.recorded_outdated = recorded_outdated[i];
+	if (memcmp(&n->fence.bridge.facts, &f, offsetof(struct bridge_facts, node)) == 0)
 		return;
-	n->fence.bridge.facts = *facts;
+	n->fence.bridge.facts = f;
 	decider_wake(&world, n);
 }
 

@@ -1,0 +1,47 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# A standby or a primary that is stopped during an outage of the witness does not start alone after a power cut.
+# Needs: own-cluster
+
+. "${here:?}/lab/powercut.sh"
+
+has_mark() { on "$1" test -e /var/lib/qarb/old-data; }
+is_outdated() { health_has "$1" 'which have newer data'; }
+
+# stops_unheard NODE ROWS
+stops_unheard() {
+	local serving
+	serving=$(other "$1")
+	step "node2 replicates" within 120 is_ready node1
+	step "the witness loses power" power_off arbiter
+	sleep 20 # a cluster that rests needs that long to miss it
+	step "Pacemaker stops on $1" on "$1" systemctl stop pacemaker
+	step "$1 notes that" within 5 has_mark "$1"
+	step "$serving is the primary" within 60 is_writable "$serving"
+	step "it commits a row" sql "$serving" 'insert into t default values'
+	step "both nodes lose power" both lose_power
+	step "the witness boots" power_on arbiter
+	step "$1 boots" switch_on "$1"
+	step "it waits for $serving" within 120 waits_for "$1" "$serving"
+	step "$serving will not start Pacemaker" touch "${shared:?}/late"
+	rm -f "$shared/$serving.off"
+	step "$1 knows that it is outdated" within 90 is_outdated "$1"
+	step "$serving may start Pacemaker" rm "$shared/late"
+	step "it is the primary again" within 180 is_writable "$serving"
+	step "no commit is lost" has_rows "$serving" "$2"
+	step "the mark is gone" within 10 not has_mark "$1"
+}
+
+add_delay() {
+	on "$1" sh -ec "
+		mkdir -p /etc/systemd/system/pacemaker.service.d
+		printf '%s\n' [Service] \"ExecStartPre=/bin/sh -c 'while [ -e /lab/late ]; do sleep 1; done'\" \
+			>/etc/systemd/system/pacemaker.service.d/late.conf"
+}
+
+make_database witness:arbiter.example.org
+start_at_boot
+step "the start of Pacemaker can be delayed" both add_delay
+
+stops_unheard node2 1
+stops_unheard node1 2
