@@ -313,13 +313,13 @@ static bool cluster_was_reloaded(const struct cluster *c)
 	return memcmp(&before, &c->next, sizeof(before)) != 0;
 }
 
-/* The cables count unless the owner has chosen checks, or has left the choice to tie_breaker. */
+/* The cables count unless there are other checks than the gateway, or tie_breaker is to choose. */
 static void cluster_put_links(struct cluster *c)
 {
 	const struct policy *y = &c->next.policy;
 	struct shm_links links = {}, before = {};
 
-	if (y->workload && c->next.heuristics.count == 0) {
+	if (y->workload && (c->next.heuristics.count == 0 || c->next.heuristics.holder_stays)) {
 		cmap_config_links(&c->items, c->next.own_node_id, &links);
 		links.split_ms = y->token_ms + y->consensus_ms + CLUSTER_DECISION_MS;
 	}

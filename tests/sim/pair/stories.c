@@ -32,6 +32,10 @@ struct story {
 /* That node serves, and its cable is pulled. */
 #define PULLED(ms, id) WITH(ms, WEIGHT, id, 1), WITH(ms, WEIGHT, 3 - (id), 0), \
 	WITH((ms) + 5000, CABLES, id, UNPLUGGED), AT((ms) + 5000, SPLIT)
+/* That node serves. Then both lose the gateway, and it also loses its card. */
+#define GATEWAY .checks = true, .gateway = true, FENCING
+#define SWITCH_FAILS(id) WITH(5000, WEIGHT, id, 1), WITH(9000, FIT, 1, 0), WITH(9000, FIT, 2, 0), \
+	WITH(10000, CABLES, id, UNPLUGGED), AT(10000, SPLIT)
 
 static const struct story stories[] = {
 	{ "start", BOTH, { .step = { AT(3000, END) } } },
@@ -343,6 +347,18 @@ static const struct story stories[] = {
 	{ "heartbeat-cable", TWO, { .step = {
 		WITH(5000, WEIGHT, 2, 1), ON(9000, STEADY, 2), WITH(10000, CABLES, 2, LINKS_DOWN),
 		AT(10000, SPLIT), AT(20000, END) } } },
+	{ "router-fails-over-1", TWO, { GATEWAY, .step = {
+		ON(4000, STEADY, 2), SWITCH_FAILS(1), AT(40000, END) } } },
+	{ "switch-and-router-reboot-1", ONE, { GATEWAY, .step = {
+		ON(4000, STEADY, 1), SWITCH_FAILS(1), WITH(10000, CABLES, 2, LINKS_DOWN),
+		AT(40000, END) } } },
+	{ "router-fails-over-2", ONE, { GATEWAY, .step = {
+		ON(4000, STEADY, 1), SWITCH_FAILS(2), AT(40000, END) } } },
+	{ "switch-and-router-reboot-2", TWO, { GATEWAY, .step = {
+		ON(4000, STEADY, 2), SWITCH_FAILS(2), WITH(10000, CABLES, 1, LINKS_DOWN),
+		AT(40000, END) } } },
+	{ "death-takes-all-carriers", TWO, { GATEWAY, .step = {
+		SWITCH_FAILS(2), ON(10000, POWER_OFF, 1), AT(40000, END) } } },
 	{ "router-reboots", TWO, { .checks = true, .gateway = true, .step = {
 		WITH(5000, WEIGHT, 2, 1), ON(9000, STEADY, 2), AT(10000, SPLIT), WITH(20000, FIT, 2, 0),
 		AT(40000, END) } } },

@@ -325,7 +325,10 @@ void world_apply(struct world *w, const struct fault_step *s)
 	case CABLES:
 		daemon_tell(w, i,
 			    &(struct event){ .type = EVENT_FITNESS,
-					     .u.fitness.fit = true,
+					     .u.fitness.known = w->plan->gateway,
+					     .u.fitness.fit = !w->plan->gateway || n->fit,
+					     .u.fitness.score_max = w->plan->gateway,
+					     .u.fitness.holder_stays = w->plan->gateway,
 					     .u.fitness.links_down = s->value != PLUGGED,
 					     .u.fitness.clients_down = s->value == UNPLUGGED });
 		break;

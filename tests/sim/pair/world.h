@@ -57,7 +57,7 @@ enum {
 	X(FENCES, "fences-first") /* what the node knows of its Pacemaker becomes `value` */ \
 	X(SBD, "sbd") /* whether sbd covers the node becomes `value` */ \
 	X(ALONE, "alone") /* one request of `qarbctl alone`; only in stories */ \
-	X(CABLES, "cables") /* become `value`, an enum cables; only in stories without checks */ \
+	X(CABLES, "cables") /* become `value`, an enum cables; only without checks, or after the last FIT */ \
 	X(STANDBY, "standby") /* only in stories */ \
 	X(NO_QUORUM, "no-quorum") /* no fault: the node must have no quorum now */ \
 	X(NO_VOTE, "no-vote") /* no fault: it must not have had the vote since it is alone */ \
