@@ -8,16 +8,21 @@
 has_mark() { on "$1" test -e /var/lib/qarb/old-data; }
 is_outdated() { health_has "$1" 'which have newer data'; }
 
+witness_goes() {
+	step "the witness loses power" power_off arbiter
+	sleep 20 # a cluster that rests needs that long to miss it
+}
+
 # stops_unheard NODE ROWS
 stops_unheard() {
 	local serving
 	serving=$(other "$1")
 	step "node2 replicates" within 120 is_ready node1
-	step "the witness loses power" power_off arbiter
-	sleep 20 # a cluster that rests needs that long to miss it
+	witness_goes
 	step "Pacemaker stops on $1" on "$1" systemctl stop pacemaker
 	step "$1 notes that" within 5 has_mark "$1"
 	step "$serving is the primary" within 60 is_writable "$serving"
+	step "PAF has seen that $1 is away" within 60 has_saved_score "$serving" -1000
 	step "it commits a row" sql "$serving" 'insert into t default values'
 	step "both nodes lose power" both lose_power
 	step "the witness boots" power_on arbiter
@@ -45,3 +50,9 @@ step "the start of Pacemaker can be delayed" both add_delay
 
 stops_unheard node2 1
 stops_unheard node1 2
+
+step "node1 replicates" within 120 is_ready node2
+witness_goes
+step "the cluster stops on node1" on node1 systemctl stop corosync
+step "and then on node2" on node2 systemctl stop corosync
+step "the node that stopped last may start alone" not has_mark node2
