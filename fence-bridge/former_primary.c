@@ -23,11 +23,15 @@ enum {
 static guint lower_timer;
 static unseen_logger *lower_log;
 
-/* A fencing erases the node's resource history. After a clean stop that history stays. */
-static bool is_fenced(const xmlNode *state)
+static bool is_down(const xmlNode *state)
 {
-	return !cibrunning_is_member(state) && cibxml_has(state, "expected", "down") &&
-	       cibxml_child(cibservices_histories(state), "lrm_resource") == nullptr;
+	return !cibrunning_is_member(state) && cibxml_has(state, "expected", "down");
+}
+
+/* A fencing erases the node's resource history. After a clean stop that history stays. */
+static bool has_stopped_cleanly(const xmlNode *state)
+{
+	return cibxml_child(cibservices_histories(state), "lrm_resource") != nullptr;
 }
 
 /* A promotion that has not ended can still fail. Then the former primary has the best data. */
@@ -60,36 +64,45 @@ static bool paf_has_a_primary(const xmlNode *cib, const char *id)
 	return found;
 }
 
-/* in: node, from the section "nodes". returns: the nvpair, or nullptr. */
-static const xmlNode *outdated_score(const xmlNode *cib, const xmlNode *node, bool went_on)
+/* The data of a fenced primary has diverged. Any other node that is down only lacks commits. */
+static struct former_primary judge_score(const xmlNode *state, long long score, bool went_on)
 {
+	if (has_stopped_cleanly(state) || (!went_on && score != PAF_PRIMARY_SCORE))
+		return (struct former_primary){ .lowered = ABSENT_STANDBY_SCORE };
+	return (struct former_primary){ .lowered = FORMER_PRIMARY_SCORE,
+					.epochs = went_on ? WENT_ON_EPOCHS : 1 };
+}
+
+static struct former_primary outdated_score(const xmlNode *cib, const xmlNode *state, bool went_on)
+{
+	const xmlNode *nodes = cibxml_child(cibxml_child(cib, "configuration"), "nodes");
+	const xmlNode *node = cibservices_child_with(nodes, "node", "id", cibxml_id(state));
+
 	for (xmlNode *n = cibxml_walk(node, node); n != nullptr; n = cibxml_walk(node, n)) {
 		const char *id = cibvalue_after(cibxml_attribute(n, "name"), "master-");
 		long long score = cibvalue_number(cibxml_attribute(n, "value"), 0);
+		struct former_primary p = judge_score(state, score, went_on);
 
-		if (id != nullptr && (went_on ? score > 0 : score == PAF_PRIMARY_SCORE) &&
-		    paf_has_a_primary(cib, id))
-			return n;
+		if (id != nullptr && score > 0 && score > p.lowered && paf_has_a_primary(cib, id)) {
+			p.node = cibxml_attribute(node, "uname");
+			p.score = n;
+			return p;
+		}
 	}
-	return nullptr;
+	return (struct former_primary){};
 }
 
 struct former_primary former_primary_find(const xmlNode *cib, bool went_on)
 {
-	const xmlNode *nodes = cibxml_child(cibxml_child(cib, "configuration"), "nodes");
+	struct former_primary p = {};
 
 	/* A change without quorum could later replace the CIB of the other side. */
 	if (cibvalue_truth(cibxml_attribute(cib, "have-quorum")) != 1)
-		return (struct former_primary){};
-	for (CIBXML_EACH(state, cibxml_child(cib, "status"), "node_state")) {
-		const xmlNode *node = cibservices_child_with(nodes, "node", "id", cibxml_id(state));
-		const xmlNode *score = is_fenced(state) ? outdated_score(cib, node, went_on)
-							: nullptr;
-
-		if (score != nullptr)
-			return (struct former_primary){ cibxml_attribute(node, "uname"), score };
-	}
-	return (struct former_primary){};
+		return p;
+	for (CIBXML_EACH(state, cibxml_child(cib, "status"), "node_state"))
+		if (p.node == nullptr && is_down(state))
+			p = outdated_score(cib, state, went_on);
+	return p;
 }
 
 /* returns: an element with only the id of `n`, below such elements for all of its ancestors. */
@@ -116,16 +129,16 @@ static void set_number(xmlNode *n, const char *name, long long number)
 
 /* The CIB of the former primary must lose, however often it was changed. So the same update raises
  * admin_epoch. Pacemaker saves that number only together with a change of the configuration. */
-static bool lower(const xmlNode *cib, const xmlNode *score, int epochs)
+static bool lower(const xmlNode *cib, const struct former_primary *p)
 {
-	xmlNode *pair = xmlCopyNode((xmlNode *)(uintptr_t)score, 2);
-	xmlNode *update = outline(score->parent, pair);
+	xmlNode *pair = xmlCopyNode((xmlNode *)(uintptr_t)p->score, 2);
+	xmlNode *update = outline(p->score->parent, pair);
 	xmlBuffer *text = xmlBufferCreate();
 	bool good;
 
 	set_number(update, "admin_epoch",
-		   cibvalue_number(cibxml_attribute(cib, "admin_epoch"), 0) + epochs);
-	set_number(pair, "value", FORMER_PRIMARY_SCORE);
+		   cibvalue_number(cibxml_attribute(cib, "admin_epoch"), 0) + p->epochs);
+	set_number(pair, "value", p->lowered);
 	good = xmlNodeDump(text, nullptr, update, 0, 0) > 0 &&
 	       cibprograms_try(&(struct cibprograms_call){
 		       PROGRAM_CIBADMIN,
@@ -159,18 +172,18 @@ static bool all_have_joined(const xmlNode *cib)
 static gboolean on_timer(gpointer)
 {
 	const xmlNode *cib = cib_link_copy();
-	bool went_on = has_gone_on();
-	const struct former_primary p = former_primary_find(cib, went_on);
+	const struct former_primary p = former_primary_find(cib, has_gone_on());
 	const char *name = cibxml_attribute(p.score, "name");
 
 	lower_timer = 0;
 	if (p.node == nullptr)
 		return G_SOURCE_REMOVE;
-	if (lower(cib, p.score, went_on ? WENT_ON_EPOCHS : 1))
-		lower_log(LOG_NOTICE, "%s is no longer the primary: its %s is now %d", p.node, name,
-			  FORMER_PRIMARY_SCORE);
+	if (lower(cib, &p))
+		lower_log(LOG_NOTICE, "%s has older data than the primary: its %s is now %d",
+			  p.node, name, p.lowered);
 	else
-		lower_log(LOG_WARNING, "%s is no longer the primary, but its %s cannot be lowered",
+		lower_log(LOG_WARNING,
+			  "%s has older data than the primary, but its %s cannot be lowered",
 			  p.node, name);
 	return G_SOURCE_REMOVE;
 }

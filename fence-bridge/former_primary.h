@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * PAF keeps its scores in the configuration, and updates only those of members. So a primary that
- * has gone keeps the highest score, and could be promoted again with old data. The bridge
+ * PAF keeps its scores in the configuration, and updates only those of members. So a node that
+ * has gone keeps its high score, and could be promoted with old data. The bridge
  * lowers such a score (pacemaker.md#a-former-primary-of-paf).
  */
 #ifndef QARB_FENCE_BRIDGE_FORMER_PRIMARY_H
@@ -10,10 +10,12 @@
 #include "cib/xml.h"
 #include "fence-bridge/lost_at_start.h"
 
-/* Both point into the CIB. */
+/* The pointers lead into the CIB. */
 struct former_primary {
 	const char *node;     /* nullptr: there is none */
 	const xmlNode *score; /* its nvpair */
+	int lowered;	      /* what that is to become */
+	int epochs;	      /* by how much admin_epoch is to rise */
 };
 
 /* in: cib, the root element, or nullptr; went_on, after `qarbctl alone`. Then any missing node may

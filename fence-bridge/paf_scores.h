@@ -8,6 +8,8 @@ enum {
 	/* PAF gives this to a member that does not replicate. No ordinary preference outweighs it.
 	 */
 	FORMER_PRIMARY_SCORE = -1000,
+	/* With this a node can still take over as soon as it is back. */
+	ABSENT_STANDBY_SCORE = 1,
 };
 
 #endif

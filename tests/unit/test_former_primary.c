@@ -40,32 +40,31 @@ static const char failed_over[] =
 		"promote", "0") "</lrm_resource>"
 				"</lrm_resources></lrm></node_state></status></cib>";
 
-static void only_a_primary_that_is_fenced_and_replaced_loses_its_score(void **)
+static void only_a_node_that_is_down_beside_a_primary_loses_its_score(void **)
 {
 	static const struct {
 		const char *what;
-		bool found;
+		int lowered; /* 0: the score stays */
 		const char *edit[5];
 	} rows[] = {
-		{ "after a failover", true, { nullptr } },
-		{ "since Pacemaker 2.1.7", true, { ALPHA("in_ccm='0' expected='down'") } },
-		{ "a probe has found the primary", true, { SUCCESSOR(DONE("monitor", "8")) } },
-		{ "a template", true, { AGENT("<primitive id='pg' template='paf'/>") } },
-		{ "another agent", false, { AGENT("<primitive id='pg' type='pgsql'/>") } },
-		{ "a deleted resource", false, { "//primitive", "" } },
-		{ "not fenced yet", false, { ALPHA("in_ccm='false' expected='member'") } },
-		{ "stopped cleanly",
-		  false,
-		  { "//node_state[@id='1']", HISTORY(DONE("stop", "0")) } },
-		{ "a member again", false, { ALPHA("in_ccm='true' expected='down'") } },
-		{ "a removed node", false, { "//node[@id='1']", "" } },
-		{ "a standby is down", false, { SCORE("1000") } },
-		{ "lowered already", false, { SCORE("-1000") } },
-		{ "no promotion", false, { SUCCESSOR(DONE("start", "0")) } },
-		{ "a failed promotion", false, { SUCCESSOR(DONE("promote", "1")) } },
-		{ "a crashed primary", false, { SUCCESSOR(DONE("monitor", "9")) } },
+		{ "after a failover", -1000, { nullptr } },
+		{ "since Pacemaker 2.1.7", -1000, { ALPHA("in_ccm='0' expected='down'") } },
+		{ "a probe has found the primary", -1000, { SUCCESSOR(DONE("monitor", "8")) } },
+		{ "a template", -1000, { AGENT("<primitive id='pg' template='paf'/>") } },
+		{ "another agent", 0, { AGENT("<primitive id='pg' type='pgsql'/>") } },
+		{ "a deleted resource", 0, { "//primitive", "" } },
+		{ "not fenced yet", 0, { ALPHA("in_ccm='false' expected='member'") } },
+		{ "stopped cleanly", 1, { "//node_state[@id='1']", HISTORY(DONE("stop", "0")) } },
+		{ "a member again", 0, { ALPHA("in_ccm='true' expected='down'") } },
+		{ "a removed node", 0, { "//node[@id='1']", "" } },
+		{ "a standby is down", 1, { SCORE("1000") } },
+		{ "that is lowered already", 0, { SCORE("1") } },
+		{ "lowered already", 0, { SCORE("-1000") } },
+		{ "no promotion", 0, { SUCCESSOR(DONE("start", "0")) } },
+		{ "a failed promotion", 0, { SUCCESSOR(DONE("promote", "1")) } },
+		{ "a crashed primary", 0, { SUCCESSOR(DONE("monitor", "9")) } },
 		{ "a pending promotion",
-		  false,
+		  0,
 		  { SUCCESSOR(
 			  OP("operation='promote' call-id='-1' op-status='-1' rc-code='193'")) } },
 	};
@@ -77,11 +76,12 @@ static void only_a_primary_that_is_fenced_and_replaced_loses_its_score(void **)
 		for (const char *const *e = rows[i].edit; e[0] != nullptr; e += 2)
 			edit(cib->doc, e[0], e[1]);
 		p = former_primary_find(cib, false);
-		if ((p.node != nullptr) != rows[i].found)
+		if (p.lowered != rows[i].lowered)
 			fail_msg("%s", rows[i].what);
-		if (rows[i].found) {
+		if (p.lowered != 0) {
+			assert_int_equal(p.epochs, p.lowered < 0);
 			assert_string_equal(p.node, "alpha");
-			assert_string_equal(cibxml_id(p.score), "a");
+			assert_string_equal(cibxml_attribute(p.score, "name"), "master-pg");
 		}
 		cibxml_free(cib);
 	}
@@ -169,7 +169,7 @@ static void one_update_lowers_the_lasting_score_and_outranks_the_old_cib(void **
 /* This CIB is older than the promotion of alpha, which has raised admin_epoch in its own. */
 static void after_alone_the_cib_outranks_that_of_an_unknown_successor(void **)
 {
-	static const char *const standby[] = { SCORE("1000") };
+	static const char *const standby[] = { SCORE("1") };
 	static const char *const joined[] = { ALPHA("in_ccm='true' join='member'") };
 
 	live_cib = cibxml_parse(failed_over);
@@ -195,7 +195,7 @@ static void after_alone_the_cib_outranks_that_of_an_unknown_successor(void **)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(only_a_primary_that_is_fenced_and_replaced_loses_its_score),
+		cmocka_unit_test(only_a_node_that_is_down_beside_a_primary_loses_its_score),
 		cmocka_unit_test(one_update_lowers_the_lasting_score_and_outranks_the_old_cib),
 		cmocka_unit_test(after_alone_the_cib_outranks_that_of_an_unknown_successor),
 		cmocka_unit_test(nothing_is_written_without_quorum),

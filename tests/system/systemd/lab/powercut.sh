@@ -11,6 +11,8 @@ sql() { as_postgres "$1" "psql -Atqc '$2'"; }
 is_writable() { on "$1" ip address show dev eth0 | grep -F "${address:?}/" && [ "$(sql "$1" 'select pg_is_in_recovery()')" = f ]; }
 has_rows() { [ "$(sql "$1" 'select count(*) from t')" = "$2" ]; }
 has_saved_score() { on "$1" grep "name=\"master-pg\" value=\"$2\"" /var/lib/pacemaker/cib/cib.xml; }
+# PAF gives -1000 if its monitor comes before the node has left.
+has_low_score() { has_saved_score "$1" 1 || has_saved_score "$1" -1000; }
 health_has() { on "$1" qarbctl health | tr -s ' \n' ' ' | grep -e "$2"; }
 nobody_fenced_itself() { ! grep -E '(node.) fences \1' "$shared/events"; }
 # A boot does not end while Pacemaker is held.

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# A primary of PAF that is stopped cleanly keeps its score, so it can take over again as soon as it is back.
+# A primary of PAF that is stopped cleanly gets a lower score, and takes over again in a rolling restart.
 # Needs: own-cluster
 
 . "${here:?}/lab/powercut.sh"
@@ -13,7 +13,7 @@ restarts() {
 	step "the cluster stops on $1" on "$1" pcs cluster stop --force
 	step "$standby is promoted" within 60 is_writable "$standby"
 	step "Pacemaker has finished" on "$standby" crm_resource --wait --timeout=60s
-	step "the bridge leaves the score alone" throughout 5 not logged "$standby" qarb-fence-bridge 'no longer the primary'
+	step "the score of $1 is lowered" within 20 has_low_score "$standby"
 	step "the cluster starts on $1" on "$1" pcs cluster start
 }
 
