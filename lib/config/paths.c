@@ -128,27 +128,41 @@ static bool paths_has_carrier(const struct ifaddrs *all, const char *interface)
 	return false;
 }
 
-/* The ports of its guests keep up the carrier of a bridge. Unlike a card, they have no device. */
-bool paths_has_cable(const struct ifaddrs *all, const char *interface)
+static bool paths_sysfs_has(const char *interface, const char *file)
 {
-	struct interfaces stack = {};
-	bool has_card = false;
+	char path[sizeof("/sys/class/net//device") + IF_NAMESIZE];
 
-	if (!paths_has_carrier(all, interface))
-		return false;
+	(void)snprintf(path, sizeof(path), "/sys/class/net/%s/%s", interface, file);
+	return access(path, F_OK) == 0;
+}
+
+/* Unlike a card, the port of a guest has no device. */
+static struct interfaces paths_cards_below(const char *interface)
+{
+	struct interfaces stack = {}, cards = {};
+
 	interfaces_add(&stack, interface);
 	interfaces_add_lower(&stack);
-	for (uint32_t i = 0; i < stack.count; i++) {
-		char path[sizeof("/sys/class/net//device") + IF_NAMESIZE];
+	for (uint32_t i = 0; i < stack.count; i++)
+		if (paths_sysfs_has(stack.name[i], "device"))
+			interfaces_add(&cards, stack.name[i]);
+	return cards;
+}
 
-		(void)snprintf(path, sizeof(path), "/sys/class/net/%s/device", stack.name[i]);
-		if (access(path, F_OK) != 0)
-			continue;
-		if (paths_has_carrier(all, stack.name[i]))
-			return true;
-		has_card = true;
-	}
-	return !has_card;
+bool paths_leads_only_to_guests(const char *interface)
+{
+	return paths_sysfs_has(interface, "bridge") && paths_cards_below(interface).count == 0;
+}
+
+/* The ports of its guests keep up the carrier of a bridge. */
+bool paths_has_cable(const struct ifaddrs *all, const char *interface)
+{
+	const struct interfaces cards = paths_cards_below(interface);
+	bool works = cards.count == 0;
+
+	for (uint32_t i = 0; i < cards.count; i++)
+		works |= paths_has_carrier(all, cards.name[i]);
+	return works && paths_has_carrier(all, interface);
 }
 
 /* returns: whether there is a route. */

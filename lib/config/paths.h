@@ -32,6 +32,8 @@ bool paths_same_network(const void *a, const void *b, const void *mask);
 const char *paths_interface_of_network(const struct ifaddrs *all, const void *address);
 /* Do these names differ at most by a label, such as that of eth0:1? */
 bool paths_same_interface(const char *a, const char *b);
+/* Is it a bridge without a network card? */
+bool paths_leads_only_to_guests(const char *interface);
 /* Has this interface a carrier, and if it is stacked on network cards, one of these too? */
 bool paths_has_cable(const struct ifaddrs *all, const char *interface);
 

@@ -138,6 +138,22 @@ static void the_only_cable_is_pulled_twice(void **)
 	}
 }
 
+static void the_gateway_of_its_guests_is_no_way_to_the_clients(void **)
+{
+	begin(ON_ETH0 IP("203.0.113.1", NIC("br1")));
+	if (system("ip link add br1 up type bridge") != 0)
+		skip_because("needs bridges");
+	shell("mkdir -p /sys/class/net/br1/bridge");
+	AFTER("link set eth2 master br1; "
+	      "addr add 203.0.113.1/24 dev br1; addr add 192.0.2.9/24 dev eth0",
+	      PLUGGED);
+	shell("until ip link show br1 | grep -q LOWER_UP; do sleep 0.1; done");
+	for (int i = 0; i < 2; i++) {
+		AFTER("link set port0 down", UNPLUGGED);
+		AFTER("link set port0 up", PLUGGED);
+	}
+}
+
 static void a_port_that_returns_counts_as_down_until_the_split_is_decided(void **)
 {
 	begin(ON_ETH0);
@@ -369,6 +385,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_links_are_those_of_this_node),
 		cmocka_unit_test_teardown(the_only_cable_is_pulled_twice, end),
+		cmocka_unit_test_teardown(the_gateway_of_its_guests_is_no_way_to_the_clients, end),
 		cmocka_unit_test_teardown(
 			a_port_that_returns_counts_as_down_until_the_split_is_decided, end),
 		cmocka_unit_test(one_unknown_address_hides_all),
