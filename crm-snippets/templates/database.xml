@@ -54,6 +54,6 @@
   <constraints>
     <rsc_colocation id="vip-with-pg" score="INFINITY" rsc="vip" with-rsc="pg-clone" with-rsc-role="Promoted" />
     <rsc_order id="promote-then-vip" kind="Mandatory" symmetrical="false" first="pg-clone" first-action="promote" then="vip" then-action="start" />
-    <rsc_order id="demote-then-vip" kind="Mandatory" symmetrical="false" first="pg-clone" first-action="demote" then="vip" then-action="stop" />
+    <rsc_order id="demote-then-vip" kind="Optional" symmetrical="false" first="pg-clone" first-action="demote" then="vip" then-action="stop" />
   </constraints>
 </configuration>
