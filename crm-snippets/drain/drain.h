@@ -59,7 +59,7 @@ struct drain {
 /* The cluster at one moment, and what is to be done about it. */
 struct drain_round {
 	const struct drain *d;
-	time_t read_at;
+	uint64_t read_ms;
 	struct cluster_config *cfg;
 	const struct cluster_node *node;
 	xmlNode *shown; /* the output of crm_mon */

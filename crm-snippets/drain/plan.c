@@ -4,6 +4,7 @@
 #include "cib/scheduler/drbd.h"
 #include "cib/scheduler/loss.h"
 #include "crm-snippets/drain/drain.h"
+#include "sys/clock.h"
 
 #define drain_refuse(r, ...) finding_add(&(r)->objections, SEVERITY_ERROR, nullptr, __VA_ARGS__)
 #define drain_warn(r, ...) finding_add(&(r)->objections, SEVERITY_WARNING, nullptr, __VA_ARGS__)
@@ -26,7 +27,7 @@ struct drain_round *drain_read(const struct drain *d)
 	struct drain_round *r = memory_keep(sizeof(*r));
 
 	r->d = d;
-	r->read_at = time(nullptr);
+	r->read_ms = clock_now_ms();
 	r->cfg = crm_open(d->cib, d->config, false);
 	r->node = find_node(r->cfg, d->node);
 	r->whole = (struct failback){ .cib = d->cib, .timeout_s = d->timeout_s, .cfg = r->cfg };
@@ -121,10 +122,17 @@ static void ask_drbd(struct drain_round *r)
 static bool refuse_copy(struct drain_round *r, const struct cibinstance *primary, const char *node,
 			enum cibcopy_state excused)
 {
-	struct cibcopy copy = cibcopy_judge(&r->live, primary, node, r->read_at);
+	struct cibcopy copy = cibcopy_judge(&r->live, primary, node, r->read_ms);
 
 	if (copy.state == CIBCOPY_READY || copy.state == excused)
 		return false;
+	/* Without the fence bridge, no wait would end this. A file's CIB is of another time. */
+	if (copy.state == CIBCOPY_UNSEEN) {
+		if (r->d->cib == nullptr)
+			drain_warn(r, "%s on %s may not be ready: %s", cibxml_id(primary->rsc),
+				   node, copy.reason);
+		return false;
+	}
 	drain_refuse(r, "%s on %s cannot take over: %s", cibxml_id(primary->rsc), node,
 		     copy.reason);
 	return true;

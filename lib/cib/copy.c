@@ -4,10 +4,10 @@
 #include <stdio.h>
 
 #include "cib/scheduler/score.h"
+#include "cib/seen.h"
 
-/* For times that are rounded to seconds, a monitor that begins late, and the way of a score into
- * the CIB. */
-enum { CIBCOPY_SLACK_S = 5 };
+/* For a monitor that begins late, and the way of a score into the CIB. */
+enum { CIBCOPY_SLACK_MS = 5000 };
 
 /* What the history of one instance has recorded. Each member may be nullptr. */
 struct record {
@@ -75,12 +75,6 @@ static struct record record_of(const struct cibservices_cluster *c, const xmlNod
 	return r;
 }
 
-/* last-rc-change of an operation that does not recur is the time at which it began. */
-static long long end_s(const xmlNode *op)
-{
-	return number(op, "last-rc-change") + number(op, "exec-time") / 1000;
-}
-
 /* A DC begins a transition only when the operations of the previous one have ended. So this needs
  * no clock. A key is ACTION:TRANSITION:EXPECTED:UUID, and each DC has its own UUID. */
 static bool is_in_later_transition(const xmlNode *op, const xmlNode *earlier)
@@ -97,38 +91,30 @@ static bool is_in_later_transition(const xmlNode *op, const xmlNode *earlier)
 /* Some agents score a copy in its own monitor, which first runs right after the start. Others do
  * that in the monitor of the primary. Pacemaker records only the first run of a monitor, so a later
  * one shows only by the time that has passed without a failure. */
-static bool is_confirmed(const struct record *copy, const struct record *primary, time_t read_at)
+static struct cibcopy confirm(const struct record *copy, const struct record *primary,
+			      uint64_t read_ms)
 {
-	long long wait_s = CIBCOPY_SLACK_S;
-
-	if (primary->pending != nullptr)
-		return false;
-	if (primary->monitor == nullptr)
-		return read_at >= end_s(copy->change) + wait_s &&
-		       read_at >= end_s(primary->change) + wait_s;
-	if (copy->monitor != nullptr && is_in_later_transition(primary->monitor, copy->change))
-		return true;
-	/* A monitor that was running at the start must end, and then a whole one must run. */
-	wait_s += number(primary->monitor, "interval") / 1000;
-	wait_s += 2 * number(primary->monitor, "exec-time") / 1000;
-	return read_at >= end_s(copy->change) + wait_s;
-}
-
-static struct cibcopy unconfirmed(const struct record *copy, time_t read_at)
-{
-	long long ago_s = read_at - end_s(copy->change);
-	const char *event = "started";
+	uint64_t since_ms, until_ms;
 	char reason[CIBCOPY_REASON_SIZE];
 
-	if (cibxml_has(copy->change, "operation", "demote"))
-		event = "was demoted";
-	else if (cibxml_has(copy->change, "operation", "monitor"))
-		event = "was probed";
-	if (ago_s < -CIBCOPY_SLACK_S)
-		return not_ready(CIBCOPY_UNCONFIRMED,
-				 "it is not confirmed yet, and its node's clock is or was ahead");
-	(void)snprintf(reason, sizeof(reason), "it %s %lld s ago, and is not confirmed yet", event,
-		       ago_s > 0 ? ago_s : 0);
+	if (primary->pending != nullptr)
+		return not_ready(CIBCOPY_UNCONFIRMED, "it is not confirmed yet");
+	if (copy->monitor != nullptr && is_in_later_transition(primary->monitor, copy->change))
+		return (struct cibcopy){ .state = CIBCOPY_READY };
+	since_ms = cibseen_at_ms(copy->change);
+	if (primary->monitor == nullptr)
+		since_ms = max_u64(since_ms, cibseen_at_ms(primary->change));
+	if (since_ms == CIBSEEN_NEVER)
+		return not_ready(
+			CIBCOPY_UNSEEN,
+			"it is not confirmed yet: qarb-fence-bridge has not seen its start");
+	/* A monitor that was running at the start must end, and then a whole one must run. */
+	until_ms = since_ms + CIBCOPY_SLACK_MS + (uint64_t)number(primary->monitor, "interval") +
+		   2 * (uint64_t)number(primary->monitor, "exec-time");
+	if (read_ms >= until_ms)
+		return (struct cibcopy){ .state = CIBCOPY_READY };
+	(void)snprintf(reason, sizeof(reason), "it is not confirmed yet, which takes %llu s more",
+		       (unsigned long long)(until_ms - read_ms + 999) / 1000);
 	return not_ready(CIBCOPY_UNCONFIRMED, reason);
 }
 
@@ -167,7 +153,7 @@ static bool is_stale(const struct cibrunning *live, const xmlNode *state, const 
 }
 
 struct cibcopy cibcopy_judge(const struct cibrunning *live, const struct cibinstance *primary,
-			     const char *node, time_t read_at)
+			     const char *node, uint64_t read_ms)
 {
 	const struct cibservices_cluster *c = &live->c;
 	const xmlNode *rsc = primary->rsc;
@@ -192,9 +178,7 @@ struct cibcopy cibcopy_judge(const struct cibrunning *live, const struct cibinst
 		return not_ready(CIBCOPY_UNSCORED, "it has no score that allows its promotion");
 	if (is_stale(live, state, rsc))
 		return not_ready(CIBCOPY_STALE, "it is not connected, or not up to date");
-	if (!is_confirmed(&copy, &leader, read_at))
-		return unconfirmed(&copy, read_at);
-	return (struct cibcopy){ .state = CIBCOPY_READY };
+	return confirm(&copy, &leader, read_ms);
 }
 
 const struct cibinstance *cibcopy_primary(const struct cibrunning *live, const char *id)

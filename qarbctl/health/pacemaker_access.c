@@ -53,8 +53,7 @@ struct kept_answer {
 	char *text; /* this and root are nullptr if the program has failed */
 	xmlNode *root;
 	bool hangs; /* the program has used up its time */
-	time_t asked_at;
-	uint64_t keep_until_ms;
+	uint64_t asked_ms, keep_until_ms;
 	struct ring_id ring;
 };
 
@@ -71,7 +70,7 @@ static bool renew(const struct health *h, struct kept_answer *a, char *(*ask)(ui
 	free(a->text);
 	cibxml_free(a->root);
 	a->ring = h->s->arb.view.ring;
-	a->asked_at = time(nullptr);
+	a->asked_ms = now_ms;
 	a->text = ask(health_wait_ms(h));
 	a->root = a->text != nullptr ? cibxml_parse(a->text) : nullptr;
 	a->hangs = a->text == nullptr && clock_now_ms() >= now_ms + health_wait_ms(h);
@@ -96,9 +95,9 @@ uint64_t health_cib_digest(void)
 	return cib_digest;
 }
 
-time_t health_cib_read_at(void)
+uint64_t health_cib_read_ms(void)
 {
-	return cib.asked_at;
+	return cib.asked_ms;
 }
 
 bool health_cib_hangs(void)

@@ -3,6 +3,7 @@
 #ifndef QARB_TESTS_FIXTURE_EXAMINE_H
 #define QARB_TESTS_FIXTURE_EXAMINE_H
 
+#include "cib/seen.h"
 #include "fixture_health.h"
 #include "fixture_scheduler.h"
 #include "qarbctl/health/health.h"
@@ -33,6 +34,7 @@
 static uint64_t skipped_ms;
 static uint64_t detector_ms; /* what each of the detectors takes that are left out here */
 static bool fencer_runs;
+static bool asks_bridge;	 /* otherwise each copy has started long ago */
 static const char *fence_events; /* for the output of crm_mon, which has no fencer to ask */
 
 bool __wrap_health_fencer_runs(void);
@@ -62,6 +64,14 @@ void __wrap_detect_links(struct health *)
 bool __wrap_health_fencer_runs(void)
 {
 	return fencer_runs;
+}
+
+uint64_t __real_cibseen_at_ms(const xmlNode *op);
+uint64_t __wrap_cibseen_at_ms(const xmlNode *op);
+
+uint64_t __wrap_cibseen_at_ms(const xmlNode *op)
+{
+	return asks_bridge ? __real_cibseen_at_ms(op) : 0;
 }
 
 char *__real_crmcheck_state(uint32_t timeout_ms);

@@ -70,10 +70,6 @@ static inline xmlNode *scheduler_start(xmlNode *cib)
 	assert_non_null(output);
 	free(output);
 	cibxml_free(cib);
-	/* A copy that has only just started cannot take over. */
-	for (xmlNode *n = next; n != nullptr; n = cibxml_walk(next, n))
-		if (cibxml_is(n, "lrm_rsc_op"))
-			cibxml_set(n, "last-rc-change", "1765000000");
 	return next;
 }
 

@@ -46,7 +46,7 @@ static void list_copy(struct health *h, const struct role_survey *s, const struc
 
 	if (name == nullptr || is_promoted_on(s, state))
 		return;
-	copy = cibcopy_judge(s->live, s->primary, name, health_cib_read_at());
+	copy = cibcopy_judge(s->live, s->primary, name, health_cib_read_ms());
 	is_successor = cibvalue_is(s->successor, name);
 	/* That node may not be meant to have a copy. */
 	if (copy.state == CIBCOPY_STOPPED && s->successor != nullptr && !is_successor)
@@ -71,14 +71,14 @@ static void list_copy(struct health *h, const struct role_survey *s, const struc
 static void check_successor(struct health *h, const struct role_survey *s)
 {
 	struct cibcopy copy = cibcopy_judge(s->live, s->primary, s->successor,
-					    health_cib_read_at());
+					    health_cib_read_ms());
 	uint64_t host = slot_bit((uint8_t)(s->host - h->node));
 
 	if (copy.state == CIBCOPY_READY)
 		return;
 	PROBLEM_RAISE(h, COPY_NOT_READY, .node = s->host, .what = cibxml_id(s->primary->rsc),
 		      .value = s->successor, .detail = copy.reason);
-	if (copy.state == CIBCOPY_UNCONFIRMED) {
+	if (copy.state == CIBCOPY_UNCONFIRMED || copy.state == CIBCOPY_UNSEEN) {
 		verdict_count_unchecked(h, host);
 		return;
 	}

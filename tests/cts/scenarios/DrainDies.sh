@@ -3,6 +3,7 @@
 SCENARIO_TEXT="Drain is killed at each of its steps, and its target dies at each: the services run afterwards, unless a standby would keep them down too"
 SCENARIO_SECONDS=1500
 LAB_DEVICE=qarb
+LAB_BRIDGE=yes
 LAB_FENCE_IPMI=$LAB_TOP/tests/cts/outcomes/fence_ipmitool
 LAB_SHAPE=role
 LAB_CRM=${QARB_SBINDIR:-$LAB_BUILD/release}/qarb-crm
