@@ -5,10 +5,10 @@
 #include <syslog.h>
 #include <unistd.h>
 
+#include "cib/paf_scores.h"
 #include "cib/programs.h"
 #include "cib/running.h"
 #include "fence-bridge/cib_link.h"
-#include "fence-bridge/paf_scores.h"
 #include "sys/smallfile.h"
 
 #define PAF_AGENT "pgsqlms"

@@ -20,7 +20,11 @@ static void the_scores_among_the_nodes_show_a_replaced_primary(void **)
 		{ 2, false, NODES("", SCORE("1001")) },
 		{ 2, false, NODES(SCORE("-1000"), SCORE("1001")) },
 		{ 0, true, NODES(SCORE("1001"), SCORE("1001")) },
-		{ 1, true, NODES(SCORE("1001"), SCORE("-1000")) },
+		{ 1, true, NODES(SCORE("1001"), SCORE("-1001")) },
+		/* PAF's own scores for a standby that does not replicate, lags, or starts. */
+		{ 1, false, NODES(SCORE("1001"), SCORE("-1000")) },
+		{ 1, false, NODES(SCORE("1001"), SCORE("-990")) },
+		{ 1, false, NODES(SCORE("1001"), SCORE("-1")) },
 		{ 0, false, NODES("", "") },
 		{ 0, false, CONFIGURATION("<nodes/>" IN("resources", SCORE("1"))) },
 		{ 0, false, IN("cib", IN("status", IN("node_state", SCORE("1001")))) },

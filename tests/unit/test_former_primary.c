@@ -60,7 +60,7 @@ static void only_a_primary_that_is_fenced_and_replaced_loses_its_score(void **)
 		{ "a member again", false, { ALPHA("in_ccm='true' expected='down'") } },
 		{ "a removed node", false, { "//node[@id='1']", "" } },
 		{ "a standby is down", false, { SCORE("1000") } },
-		{ "lowered already", false, { SCORE("-1000") } },
+		{ "lowered already", false, { SCORE("-1001") } },
 		{ "no promotion", false, { SUCCESSOR(DONE("start", "0")) } },
 		{ "a failed promotion", false, { SUCCESSOR(DONE("promote", "1")) } },
 		{ "a crashed primary", false, { SUCCESSOR(DONE("monitor", "9")) } },
@@ -158,7 +158,7 @@ static void one_update_lowers_the_lasting_score_and_outranks_the_old_cib(void **
 		assert_string_equal(update,
 				    "<cib admin_epoch=\"7\"><configuration><nodes><node id=\"1\">"
 				    "<instance_attributes id=\"nodes-1\">"
-				    "<nvpair id=\"a\" name=\"master-pg\" value=\"-1000\"/>"
+				    "<nvpair id=\"a\" name=\"master-pg\" value=\"-1001\"/>"
 				    "</instance_attributes></node></nodes></configuration></cib>");
 		timer = nullptr;
 		update[0] = 0;
@@ -184,7 +184,7 @@ static void after_alone_the_cib_outranks_that_of_an_unknown_successor(void **)
 	assert_int_equal(timer(nullptr), G_SOURCE_REMOVE);
 	timer = nullptr;
 	assert_non_null(strstr(update, "admin_epoch=\"100\""));
-	assert_non_null(strstr(update, "value=\"-1000\""));
+	assert_non_null(strstr(update, "value=\"-1001\""));
 	edit(live_cib->doc, joined[0], joined[1]);
 	edit(live_cib->doc, joined[2], joined[3]);
 	former_primary_follow(live_cib, no_log);

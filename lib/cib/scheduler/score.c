@@ -3,6 +3,8 @@
 
 #include <stdio.h>
 
+#include "cib/paf_scores.h"
+
 /* With its defaults, DRBD notices a dead link within 11 s. The rest is for the agent and the CIB.
  */
 enum { CIBSCORE_NOTICE_MS = 15000 };
@@ -62,7 +64,7 @@ static void cibscore_add_kept(struct cibscore_kept *kept, const xmlNode *node, c
 
 	if (score > 0 && score > rival)
 		(void)members_add(&kept->primaries, node_id);
-	else if (rival > 0 && (score == rival || score < 0))
+	else if (rival > 0 && (score == rival || score == FORMER_PRIMARY_SCORE))
 		(void)members_add(&kept->replaced, node_id);
 }
 

@@ -9,7 +9,7 @@
 /* What the scores in the configuration show, where PAF keeps them. */
 struct cibscore_kept {
 	struct members primaries;
-	struct members replaced; /* another node is the primary, and these are no good standbys */
+	struct members replaced; /* these were primaries before another node */
 };
 
 /* Which copies of a promotable resource are good enough to take over. */

@@ -4,7 +4,7 @@
  * a member. Among the nodes that have joined, it promotes the one with the newest copy.
  */
 #include "base/mutant.h"
-#include "fence-bridge/paf_scores.h"
+#include "cib/paf_scores.h"
 #include "tests/sim/data/data.h"
 
 enum { DC_DEADTIME_MS = 20000, JOIN_MS = 1000, STOP_MS = 1000, PREFERENCE = 50 };

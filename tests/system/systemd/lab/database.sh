@@ -94,7 +94,7 @@ ask_history() {
 		sed -n "s/.* $2 .* \([0-9.]*\) s$/\1/p" >"$lab/away"
 }
 
-has_lost_its_score() { [ "$(on "$(other "$1")" crm_attribute --node "$1" --name master-pg --query --quiet)" = -1000 ]; }
+has_lost_its_score() { [ "$(on "$(other "$1")" crm_attribute --node "$1" --name master-pg --query --quiet)" -le -1000 ]; }
 
 has_saved_version() {
 	local live
