@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <crm/common/results.h>
 
@@ -15,9 +16,12 @@ static xmlNode *read_live(void)
 	int rc;
 	xmlNode *root = runner_read(command, 0, &rc);
 
+	/* Pacemaker 2.1 gives this answer also to a user who may not connect. */
 	if (rc == CRM_EX_DISCONNECT || rc == CRM_EX_UNAVAILABLE)
-		crm_end(COMMAND_NOT_RUNNING, "the cluster is not running on this node; --cib FILE "
-					     "reads a CIB from a file");
+		crm_end(COMMAND_NOT_RUNNING,
+			"the cluster is not running on this node%s; --cib FILE reads a CIB from a "
+			"file",
+			geteuid() != 0 ? ", or this user is not in the group haclient" : "");
 	if (rc == CRM_EX_INSUFFICIENT_PRIV)
 		crm_end(COMMAND_NOT_PERMITTED, "not permitted to read the CIB: run as root or as a "
 					       "member of the group haclient");
