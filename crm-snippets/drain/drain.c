@@ -179,7 +179,10 @@ static int stand_by(const struct drain_round *r, struct progress *p)
 		return code;
 	p->moved = nullptr;
 	if (await_idle(r, &w) != COMMAND_DONE)
-		return COMMAND_FAILED;
+		return command_refuse(
+			COMMAND_FAILED,
+			"%s stays in standby; 'qarbctl health' shows whether a service is down",
+			r->node->name);
 	if (interrupts_service(r))
 		p->down_ms += w.busy_ms;
 	end = drain_read(r->d);

@@ -110,6 +110,16 @@ is_killed_at()
 	echo "  killed at $1: the services ran, and a repeat drained node1" >>"$LAB_DIR/timeline"
 }
 
+gives_up_at()
+{
+	drain_until "$1"
+	lab_signal node1 TERM qarb-crm
+	failback_ends 20 1 'must not reboot yet.*node1 stays in standby'
+	gated_goes_on "$1"
+	lab_demand 60 failback "the services run after SIGTERM at $1" run_on 'node[23]'
+	end_standby
+}
+
 node2_returns()
 {
 	lab_power_on node2
@@ -150,6 +160,7 @@ scenario()
 	lab_in node1 crm_attribute --type op_defaults --name timeout --update 120s
 	lab_configure_live node1 "<resources>$resources</resources><constraints>$constraints</constraints>"
 	for step in "${moves[@]}" "${stops[@]}"; do is_killed_at "$step"; done
+	gives_up_at "${stops[-1]}"
 	for step in "${moves[@]}"; do target_dies_at "$step" move; done
 	for step in "${stops[@]}"; do target_dies_at "$step" stop; done
 }
