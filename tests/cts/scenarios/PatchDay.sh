@@ -47,7 +47,7 @@ patch()
 	typed "$other" qarbctl health --wait="$wait_s"
 }
 
-touches() { lab_in "$1" cat "$LAB_PG_DATA/postmaster.pid" | head -n 3; }
+touches() { lab_in "$1" cat /var/lib/postgresql/data/postmaster.pid | head -n 3; }
 
 good_day()
 {
