@@ -258,10 +258,11 @@ static int drain(const struct drain *d)
 	do
 		code = play_round(d, &p);
 	while (code == COMMAND_GO_ON);
-	for (ARRAY_EACH(b, p.moved)) {
-		crm_message("%s is not drained, but %s was moved to %s", d->node, b->rsc, b->to);
-		failback_name_leftovers(b);
-	}
+	/* A preference that stayed would take its role to a target that returns, ready or not. */
+	for (ARRAY_EACH(b, p.moved))
+		failback_take_back(b);
+	if (p.moved != nullptr)
+		crm_message("%s is not drained", d->node);
 	/* A refusal promises that nothing was changed. */
 	return p.moved != nullptr && code == COMMAND_UNSAFE ? COMMAND_FAILED : code;
 }

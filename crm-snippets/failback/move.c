@@ -104,6 +104,17 @@ int failback_move(const struct failback *b, uint64_t *busy_ms)
 	return failback_report(&w) ? code : COMMAND_FAILED;
 }
 
+void failback_take_back(const struct failback *b)
+{
+	struct failback_watch w = failback_watch(b);
+
+	w.start_ms = clock_now_ms();
+	w.setback = "the drain has failed"; /* its cause was printed */
+	failback_look(&w);
+	if (w.waiting != nullptr || runner_stopped() || finish(&w) != COMMAND_DONE)
+		failback_name_leftovers(b);
+}
+
 int failback_follow(const struct failback *b)
 {
 	struct failback_watch w = failback_watch(b);
