@@ -21,6 +21,8 @@ static const char drain_help[] =
 	"Exit status: 0 done, 1 failed, 2 usage, 3 cluster not running, 4 refused because unsafe,\n"
 	"5 not permitted.\n";
 
+enum { DRAIN_WAITS_MAX = 3 };
+
 /* What the rounds have done so far. */
 struct progress {
 	const struct drain_round *first;
@@ -163,6 +165,25 @@ static bool is_as_planned(const struct drain_round *r, const struct drain_outcom
 	return true;
 }
 
+/* A node can be lost between the end of the wait and the reading of the cluster. Its services are
+ * then not down for good. returns: the cluster, or nullptr; the reason was printed. */
+static const struct drain_round *await_end(const struct drain_round *r, struct failback_watch *w,
+					   struct progress *p)
+{
+	const struct drain_round *end = nullptr;
+
+	for (int waits = 0; waits < DRAIN_WAITS_MAX; waits++) {
+		if (await_idle(r, w) != COMMAND_DONE)
+			return nullptr;
+		if (waits > 0 || interrupts_service(r))
+			p->down_ms += w->busy_ms;
+		end = drain_read(r->d);
+		if (!failback_is_busy(&end->whole))
+			break;
+	}
+	return end;
+}
+
 static int stand_by(const struct drain_round *r, struct progress *p)
 {
 	struct failback_watch w = failback_watch(&r->whole);
@@ -178,14 +199,12 @@ static int stand_by(const struct drain_round *r, struct progress *p)
 	if (code != COMMAND_DONE)
 		return code;
 	p->moved = nullptr;
-	if (await_idle(r, &w) != COMMAND_DONE)
+	end = await_end(r, &w, p);
+	if (end == nullptr)
 		return command_refuse(
 			COMMAND_FAILED,
 			"%s stays in standby; 'qarbctl health' shows whether a service is down",
 			r->node->name);
-	if (interrupts_service(r))
-		p->down_ms += w.busy_ms;
-	end = drain_read(r->d);
 	o = drain_compare(&r->live, &end->live, r->node->id);
 	if (!is_as_planned(r, &o))
 		return give_back(r, &o);

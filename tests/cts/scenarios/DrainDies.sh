@@ -151,6 +151,23 @@ target_dies_at()
 	node2_returns
 }
 
+node2_is_unclean() { [[ $(lab_in node1 crm_mon -1) == *"node2: UNCLEAN"* ]]; }
+
+# Pacemaker was idle, and drain is about to read the result. node3 will take over.
+target_dies_last()
+{
+	drain_until "${stops[-1]}"
+	gated_holds query
+	gated_goes_on "${stops[-1]}"
+	lab_require 30 "drain reads the result" gated_is_held query
+	echo 8 >"$LAB_DIR/fencing-seconds"
+	lab_power_off node2
+	lab_require 30 "node2 is lost" node2_is_unclean
+	gated_goes_on query
+	failback_ends 120 0 'run on node3'
+	echo "  node2 died after the last step: drain waited for node3" >>"$LAB_DIR/timeline"
+}
+
 scenario()
 {
 	local step
@@ -163,6 +180,7 @@ scenario()
 	gives_up_at "${stops[-1]}"
 	for step in "${moves[@]}"; do target_dies_at "$step" move; done
 	for step in "${stops[@]}"; do target_dies_at "$step" stop; done
+	[[ $LAB_SHAPE != three-nodes ]] || target_dies_last
 }
 
 # Other scenarios judge the vote.
