@@ -41,23 +41,25 @@ static void readiness_ask_qarbctl(FILE *out)
 	free(lines);
 }
 
-static void readiness_check(const xmlNode *cib, FILE *out)
+static void readiness_check(const xmlNode *configuration, FILE *out)
 {
-	struct cibservices_cluster c;
+	struct cibservices_cluster c = { .configuration = configuration,
+					 .ids = cibxml_index(configuration) };
 
 	readiness_ask_qarbctl(out);
 	/* These lines come last, because a message that is too long is cut off. */
-	cibservices_open(&c, cib);
 	software_report(&c, out);
 	cibservices_close(&c);
 }
 
 char *readiness_answer(const char *question, uint32_t own_node_id)
 {
-	const struct cibprograms_call query = { PROGRAM_CIBADMIN, .args = { "--query" },
+	/* The status is most of a large CIB, and is not needed. */
+	const struct cibprograms_call query = { PROGRAM_CIBADMIN,
+						.args = { "--query", "--scope", "configuration" },
 						.timeout_ms = READINESS_WAIT_MS };
 	int tag_length = (int)strcspn(question, " ");
-	xmlNode *cib = cibprograms_read(&query);
+	xmlNode *configuration = cibprograms_read(&query);
 	char *answer;
 	size_t size;
 	FILE *out = open_memstream(&answer, &size);
@@ -65,14 +67,14 @@ char *readiness_answer(const char *question, uint32_t own_node_id)
 	if (out == nullptr)
 		abort();
 	(void)fprintf(out, "answer %.*s %u\n", tag_length, question, own_node_id);
-	if (cib == nullptr)
+	if (configuration == nullptr)
 		(void)fputs("unchecked its CIB manager does not answer\n", out);
 	else if (!readiness_has_fencer())
 		(void)fputs("unchecked its fencer does not answer\n", out);
 	else
-		readiness_check(cib, out);
+		readiness_check(configuration, out);
 	if (fclose(out) != 0)
 		abort();
-	cibxml_free(cib);
+	cibxml_free(configuration);
 	return answer;
 }
