@@ -47,10 +47,10 @@ static void only_a_node_that_is_down_beside_a_primary_loses_its_score(void **)
 		int lowered; /* 0: the score stays */
 		const char *edit[5];
 	} rows[] = {
-		{ "after a failover", -1000, { nullptr } },
-		{ "since Pacemaker 2.1.7", -1000, { ALPHA("in_ccm='0' expected='down'") } },
-		{ "a probe has found the primary", -1000, { SUCCESSOR(DONE("monitor", "8")) } },
-		{ "a template", -1000, { AGENT("<primitive id='pg' template='paf'/>") } },
+		{ "after a failover", -1001, { nullptr } },
+		{ "since Pacemaker 2.1.7", -1001, { ALPHA("in_ccm='0' expected='down'") } },
+		{ "a probe has found the primary", -1001, { SUCCESSOR(DONE("monitor", "8")) } },
+		{ "a template", -1001, { AGENT("<primitive id='pg' template='paf'/>") } },
 		{ "another agent", 0, { AGENT("<primitive id='pg' type='pgsql'/>") } },
 		{ "a deleted resource", 0, { "//primitive", "" } },
 		{ "not fenced yet", 0, { ALPHA("in_ccm='false' expected='member'") } },
@@ -59,7 +59,7 @@ static void only_a_node_that_is_down_beside_a_primary_loses_its_score(void **)
 		{ "a removed node", 0, { "//node[@id='1']", "" } },
 		{ "a standby is down", 1, { SCORE("1000") } },
 		{ "that is lowered already", 0, { SCORE("1") } },
-		{ "lowered already", 0, { SCORE("-1000") } },
+		{ "lowered already", 0, { SCORE("-1001") } },
 		{ "no promotion", 0, { SUCCESSOR(DONE("start", "0")) } },
 		{ "a failed promotion", 0, { SUCCESSOR(DONE("promote", "1")) } },
 		{ "a crashed primary", 0, { SUCCESSOR(DONE("monitor", "9")) } },
@@ -158,7 +158,7 @@ static void one_update_lowers_the_lasting_score_and_outranks_the_old_cib(void **
 		assert_string_equal(update,
 				    "<cib admin_epoch=\"7\"><configuration><nodes><node id=\"1\">"
 				    "<instance_attributes id=\"nodes-1\">"
-				    "<nvpair id=\"a\" name=\"master-pg\" value=\"-1000\"/>"
+				    "<nvpair id=\"a\" name=\"master-pg\" value=\"-1001\"/>"
 				    "</instance_attributes></node></nodes></configuration></cib>");
 		timer = nullptr;
 		update[0] = 0;
@@ -184,7 +184,7 @@ static void after_alone_the_cib_outranks_that_of_an_unknown_successor(void **)
 	assert_int_equal(timer(nullptr), G_SOURCE_REMOVE);
 	timer = nullptr;
 	assert_non_null(strstr(update, "admin_epoch=\"100\""));
-	assert_non_null(strstr(update, "value=\"-1000\""));
+	assert_non_null(strstr(update, "value=\"-1001\""));
 	edit(live_cib->doc, joined[0], joined[1]);
 	edit(live_cib->doc, joined[2], joined[3]);
 	former_primary_follow(live_cib, no_log);

@@ -3,6 +3,7 @@
 SCENARIO_TEXT="Drain is killed at each of its steps, and its target dies at each: the services run afterwards, unless a standby would keep them down too"
 SCENARIO_SECONDS=1500
 LAB_DEVICE=qarb
+LAB_BRIDGE=yes
 LAB_FENCE_IPMI=$LAB_TOP/tests/cts/outcomes/fence_ipmitool
 LAB_SHAPE=role
 LAB_CRM=${QARB_SBINDIR:-$LAB_BUILD/release}/qarb-crm
@@ -109,6 +110,16 @@ is_killed_at()
 	echo "  killed at $1: the services ran, and a repeat drained node1" >>"$LAB_DIR/timeline"
 }
 
+gives_up_at()
+{
+	drain_until "$1"
+	lab_signal node1 TERM qarb-crm
+	failback_ends 20 1 'must not reboot yet.*node1 stays in standby'
+	gated_goes_on "$1"
+	lab_demand 60 failback "the services run after SIGTERM at $1" run_on 'node[23]'
+	end_standby
+}
+
 node2_returns()
 {
 	lab_power_on node2
@@ -140,6 +151,23 @@ target_dies_at()
 	node2_returns
 }
 
+node2_is_unclean() { [[ $(lab_in node1 crm_mon -1) == *"node2: UNCLEAN"* ]]; }
+
+# Pacemaker was idle, and drain is about to read the result. node3 will take over.
+target_dies_last()
+{
+	drain_until "${stops[-1]}"
+	gated_holds query
+	gated_goes_on "${stops[-1]}"
+	lab_require 30 "drain reads the result" gated_is_held query
+	echo 8 >"$LAB_DIR/fencing-seconds"
+	lab_power_off node2
+	lab_require 30 "node2 is lost" node2_is_unclean
+	gated_goes_on query
+	failback_ends 120 0 'run on node3'
+	echo "  node2 died after the last step: drain waited for node3" >>"$LAB_DIR/timeline"
+}
+
 scenario()
 {
 	local step
@@ -149,8 +177,10 @@ scenario()
 	lab_in node1 crm_attribute --type op_defaults --name timeout --update 120s
 	lab_configure_live node1 "<resources>$resources</resources><constraints>$constraints</constraints>"
 	for step in "${moves[@]}" "${stops[@]}"; do is_killed_at "$step"; done
+	gives_up_at "${stops[-1]}"
 	for step in "${moves[@]}"; do target_dies_at "$step" move; done
 	for step in "${stops[@]}"; do target_dies_at "$step" stop; done
+	[[ $LAB_SHAPE != three-nodes ]] || target_dies_last
 }
 
 # Other scenarios judge the vote.
