@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "rules/timing.h"
 #include "sys/clock.h"
 #include "wire/evictwire.h"
 
@@ -23,6 +24,13 @@ struct bridge {
 	bool voting;
 	bool sync_requested;	     /* the event was sent, and no sync has followed yet */
 	struct bridge_record record; /* as last published to the decider */
+	bool members_changed;	     /* since the previous answer */
+	uint32_t seen_count;
+	struct bridge_member {
+		uint32_t node_id;
+		bool absent;
+		struct evict_loss loss;
+	} seen[NODES_MAX]; /* each node that has been a member */
 };
 
 static struct bridge *bridge;
@@ -55,6 +63,55 @@ static bool ipc_bridge_voting(void)
 	return LATEST_GET(&bridge->m->publication, &p) != 0 && p.answer == ANSWER_YES &&
 	       p.until_ms > clock_now_ms() && LATEST_GET(&bridge->m->voter, &voter) != 0 &&
 	       voter.quorate;
+}
+
+/* returns: nullptr if the node has never been a member. */
+static struct bridge_member *ipc_bridge_find_member(uint32_t node_id)
+{
+	for (uint32_t i = 0; i < bridge->seen_count; i++)
+		if (bridge->seen[i].node_id == node_id)
+			return &bridge->seen[i];
+	return nullptr;
+}
+
+/* The bridge may be away or busy when a ring forms, so the times of a loss are taken here. */
+static void ipc_bridge_follow_ring(void)
+{
+	struct voter_report voter;
+	struct publication p;
+	bool voted;
+
+	if (LATEST_GET(&bridge->m->voter, &voter) == 0 || voter.members.count == 0)
+		return;
+	voted = LATEST_GET(&bridge->m->publication, &p) != 0 && p.answer == ANSWER_YES &&
+		ring_same(&p.ring, &voter.ring);
+	for (uint32_t i = 0; i < voter.members.count && bridge->seen_count < NODES_MAX; i++)
+		if (ipc_bridge_find_member(voter.members.node_id[i]) == nullptr)
+			bridge->seen[bridge->seen_count++].node_id = voter.members.node_id[i];
+	for (struct bridge_member *n = bridge->seen; n < bridge->seen + bridge->seen_count; n++) {
+		bool absent = !members_contain(&voter.members, n->node_id);
+
+		if (absent && !n->absent)
+			n->loss = (struct evict_loss){ .ring_seq = voter.ring.seq,
+						       .left_ms = clock_now_ms() };
+		if (absent && voted && n->loss.voted_ms == 0)
+			n->loss.voted_ms = clock_now_ms();
+		bridge->members_changed |= absent != n->absent;
+		n->absent = absent;
+	}
+}
+
+static void ipc_bridge_fill_losses(const struct policy *p, struct evict_answer *a)
+{
+	ipc_bridge_follow_ring();
+	bridge->members_changed = false;
+	a->detection_ms = (uint32_t)timing_detection_ms(p);
+	for (struct evict_node *n = a->node; n < a->node + a->node_count; n++) {
+		const struct bridge_member *seen = ipc_bridge_find_member(n->node_id);
+
+		if (seen != nullptr)
+			n->loss = seen->loss;
+	}
 }
 
 static void ipc_bridge_on_silence(void *)
@@ -161,6 +218,7 @@ static void ipc_bridge_fill(struct evict_answer *a)
 	if (policy_has_slots(&c.policy))
 		ipc_bridge_mark_nodes(a);
 	ipc_hang_fill(bridge->m, &c, a);
+	ipc_bridge_fill_losses(&c.policy, a);
 	/* The next answer needs a new report. */
 	if (policy_has_slots(&c.policy) || c.policy.evict) {
 		atomic_fetch_add(&bridge->m->report_wanted, 1);
@@ -193,6 +251,7 @@ void ipc_bridge_sync(qb_ipcs_connection_t *connection, const uint8_t *data, size
 		ipc_bridge_restart_timer();
 		ipc_bridge_record_sync(&sync);
 		ipc_bridge_fill(&answer);
+		answer.has_losses = sync.wants_losses;
 	}
 	ipc_server_reply(connection, EVICTWIRE_SYNC_ID, body,
 			 evictwire_encode_answer(&answer, body, sizeof(body)));
@@ -208,10 +267,13 @@ void ipc_bridge_wake(void)
 {
 	struct qb_ipc_response_header event = { .id = EVICTWIRE_CHANGED_ID, .size = sizeof(event) };
 
-	if (bridge == nullptr || bridge->c == nullptr || bridge->sync_requested)
+	if (bridge == nullptr)
+		return;
+	ipc_bridge_follow_ring();
+	if (bridge->c == nullptr || bridge->sync_requested)
 		return;
 	if (LATEST_COUNT(&bridge->m->orders) == bridge->orders_count &&
-	    bridge->voting == ipc_bridge_voting())
+	    bridge->voting == ipc_bridge_voting() && !bridge->members_changed)
 		return;
 	bridge->sync_requested = qb_ipcs_event_send(bridge->c, &event, sizeof(event)) >= 0;
 }
