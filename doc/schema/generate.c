@@ -227,17 +227,25 @@ static void sample_incident(void (*show)(const struct timeline *, const struct t
 			    enum command_form form)
 {
 	static struct timeline_entry line[2];
-	static struct timeline_incident i = { .node_id = 1, .first = line, .exit = line };
-	static struct timeline t = {
-		.count = 2, .entry = line, .incident = &i, .incident_count = 1
+	static struct timeline_row row;
+	static struct timeline_incident i = {
+		.node_id = 1, .first = line, .exit = line, .row = &row, .away = &row
 	};
+	static const struct timeline_outage outage = { "", "", "", AWAY_BACK,
+						       .o = { .most_ms = 1, .step_ms = { 1 } } };
+	static struct timeline t = { .count = 2,
+				     .entry = line,
+				     .incident = &i,
+				     .incident_count = 1,
+				     .row = &row,
+				     .row_count = 1 };
 	const struct timeline_question q = { .until_ms = UINT64_MAX, .form = form };
 
 	line[0] = (struct timeline_entry){ .about = 1, .text = "" };
 	line[0].phrase = phrase_with_code("sbd-refused") + 1;
 	line[1] = line[0];
 	i.cause = (struct timeline_cause){ .group = line[0].phrase - 1, .line = &line[1] };
-	i.away = (struct timeline_away){ .part_count = 1, .part[0].text = "" };
+	row = (struct timeline_row){ 0, &i, AWAY_BACK, 1, &outage, &outage, outage.o };
 	t.node[t.node_count++].id = 1;
 	t.gap[t.gap_count++] = (struct timeline_gap){ "", "" };
 	show(&t, &q);

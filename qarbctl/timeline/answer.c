@@ -4,8 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-static const char *const answer_away_words[AWAY_STATE_COUNT] = { "unknown", "none", "back",
-								 "not-back" };
+#include "qarbctl/timeline/away.h"
 
 const char *answer_source(const struct timeline *t, const struct timeline_entry *e)
 {
@@ -63,9 +62,13 @@ bool answer_has_unasked(const struct timeline *t)
 	return false;
 }
 
-bool answer_is_asked(const struct timeline_question *q, const struct timeline_incident *i)
+bool answer_is_asked(const struct timeline_question *q, const struct timeline_row *r)
 {
-	return i->begin_ms >= q->since_ms && i->begin_ms <= q->until_ms;
+	uint64_t last_ms = r->begin_ms;
+
+	if (r->count != 0)
+		last_ms = r->state == AWAY_BACK ? max_u64(last_ms, r->last->end_ms) : UINT64_MAX;
+	return last_ms >= q->since_ms && r->begin_ms <= q->until_ms;
 }
 
 const char *answer_advice(const struct timeline *t, const struct timeline_cause *c,
@@ -139,38 +142,12 @@ void answer_emit_cause(struct emit *e, const struct timeline *t, const struct ti
 	field_close(e);
 }
 
-static void answer_emit_away(struct emit *e, const struct timeline_away *away)
-{
-	uint64_t from_ms = away->from_ms;
-
-	field_open(e, FIELD_OBJECT, "away", "The services that the incident has interrupted.");
-	FIELD(e, "state", FIELD_WORD(answer_away_words, away->state),
-	      "Whether the lines do not say, no service was interrupted, all are back, or not.");
-	FIELD(e, "services", away->services != nullptr ? away->services : "",
-	      "Their names, as free text.");
-	FIELD(e, "from_unix_ms", FIELD_UNLESS(0, from_ms),
-	      "When the first of them was interrupted.");
-	FIELD(e, "ms", FIELD_IF(away->state == AWAY_BACK, away->to_ms - from_ms),
-	      "The time until the last of them was started or promoted, if all are back.");
-	FIELD(e, "at_least", away->at_least, "Whether the fault came at an unknown earlier time.");
-	field_open(e, FIELD_LIST, "parts", "Where that time went, in order.");
-	for (const struct timeline_part *p = away->part; p < away->part + away->part_count; p++) {
-		field_open(e, FIELD_OBJECT, "part", "A part of the time.");
-		FIELD(e, "ms", p->to_ms - from_ms, "Its length.");
-		FIELD(e, "text", p->text, "What happened, as free text.");
-		field_close(e);
-		from_ms = p->to_ms;
-	}
-	field_close(e);
-	field_close(e);
-}
-
 void answer_emit_incident(struct emit *e, const struct timeline *t,
 			  const struct timeline_incident *i)
 {
 	bool fenced = incident_is_fenced(i);
 
-	FIELD(e, "number", (uint64_t)(i - t->incident) + 1, "Its number. The newest has 1.");
+	FIELD(e, "number", timeline_number(t, i->row), "The number of its row. The newest has 1.");
 	FIELD(e, "begin_unix_ms", i->begin_ms, "Its first sign.");
 	FIELD(e, "began_earlier", i->before, "Whether it began at an unknown time before that.");
 	FIELD(e, "left_unix_ms", FIELD_UNLESS(0, timeline_time(i->loss)),
@@ -183,5 +160,5 @@ void answer_emit_incident(struct emit *e, const struct timeline *t,
 	FIELD(e, "back_unix_ms", FIELD_UNLESS(0, timeline_time(i->back)),
 	      "When it was back, if it is.");
 	answer_emit_cause(e, t, &i->cause, i);
-	answer_emit_away(e, &i->away);
+	away_emit(e, i->away);
 }

@@ -21,7 +21,7 @@ const struct timeline_entry *answer_onset(const struct timeline_incident *i);
 const char *answer_zone(uint64_t at_ms);
 /* Is there a node whose journal could have been read by ssh? */
 bool answer_has_unasked(const struct timeline *t);
-bool answer_is_asked(const struct timeline_question *q, const struct timeline_incident *i);
+bool answer_is_asked(const struct timeline_question *q, const struct timeline_row *r);
 
 void answer_print_gaps(const struct timeline *t);
 void answer_emit_gaps(struct emit *e, const struct timeline *t);

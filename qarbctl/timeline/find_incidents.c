@@ -459,5 +459,4 @@ void find_incidents(struct timeline *t)
 		cause_explain(t, &t->incident[i]);
 	cut_align_boots(t);
 	qsort(t->incident, t->incident_count, sizeof(*t->incident), cut_compare);
-	downtime_find(t);
 }

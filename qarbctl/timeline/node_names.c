@@ -87,20 +87,9 @@ static void nodes_take_name(struct timeline *t, const xmlNode *node)
 void node_names_read_cib(struct timeline *t, const char *path)
 {
 	xmlNode *cib = cibxml_read(path);
-	const xmlNode *configuration = cibxml_child(cib, "configuration");
-	const xmlNode *resources = cibxml_child(configuration, "resources");
-	xmlHashTable *ids;
 
-	if (cib == nullptr)
-		return;
-	for (CIBXML_EACH(node, cibxml_child(configuration, "nodes"), "node"))
+	for (CIBXML_EACH(node, cibxml_child(cibxml_child(cib, "configuration"), "nodes"), "node"))
 		nodes_take_name(t, node);
-	ids = cibxml_index(configuration);
-	t->fence_devices = " ";
-	for (const xmlNode *n = resources; n != nullptr; n = cibxml_walk(resources, n))
-		if (cibxml_id(n) != nullptr && cibxml_has(cibxml_agent(ids, n), "class", "stonith"))
-			t->fence_devices = text_make("%s%s ", t->fence_devices, cibxml_id(n));
-	xmlHashFree(ids, nullptr);
 	cibxml_free(cib);
 }
 

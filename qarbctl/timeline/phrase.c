@@ -57,27 +57,15 @@ static size_t phrase_take_address(const char *text, struct phrase_values *values
 	return length;
 }
 
-/* The key of an operation is RESOURCE_ACTION_INTERVAL. */
-static size_t phrase_take_key(const char *text, struct phrase_values *values)
-{
-	size_t length = strcspn(text, " ");
-	const char *end = memrchr(text, '_', length);
-
-	end = end != nullptr ? memrchr(text, '_', (size_t)(end - text)) : nullptr;
-	if (end == nullptr || phrase_copy(values->resource, text, (size_t)(end - text)) == 0)
-		return 0;
-	return length;
-}
-
 static size_t phrase_take_choice(char placeholder, const char *text)
 {
 	static const struct {
 		char placeholder;
 		const char *word;
 	} choices[] = {
-		{ 'f', "reboot" },   { 'f', "off" },	{ 'd', "reboot" }, { 'd', "stop" },
-		{ 'd', "leave" },    { 'o', "ok" },	{ 'o', "OK" },	   { 'o', "0 (ok)" },
-		{ 'P', "Promoted" }, { 'P', "Master" },
+		{ 'f', "reboot" }, { 'f', "off" },     { 'd', "reboot" },
+		{ 'd', "stop" },   { 'd', "leave" },   { 'o', "start" },
+		{ 'o', "stop" },   { 'o', "promote" }, { 'o', "demote" },
 	};
 
 	for (size_t i = 0; i < ARRAY_SIZE(choices); i++)
@@ -95,8 +83,6 @@ static size_t phrase_take(char placeholder, const char *text, struct phrase_valu
 		return strcspn(text, " ");
 	case 'r':
 		return phrase_copy(values->resource, text, strcspn(text, " '"));
-	case 'k':
-		return phrase_take_key(text, values);
 	case 'n':
 		return phrase_take_name(text, values);
 	case 'a':

@@ -26,13 +26,6 @@ enum timeline_fact {
 	FACT_REQUEST,	/* a fencing begins */
 	FACT_FENCED,	/* a fencing has ended; yes: it has succeeded */
 	FACT_WITHDRAWN, /* qarb no longer wants the node evicted */
-	FACT_PLAN,	/* the scheduler wants to act on a resource */
-	FACT_STOP,	/* a stop or demotion of the resource begins */
-	FACT_STOPPED,	/* a stop has succeeded */
-	FACT_BEGIN,	/* a start or promotion of the resource begins */
-	FACT_DONE,	/* it has succeeded */
-	FACT_IDLE,	/* Pacemaker has nothing more to do */
-	FACT_DEVICE,	/* the resource is a fence device */
 	FACT_JOURNAL,	/* yes: the journal of this boot is persistent */
 	FACT_DEAD,	/* only in a trace: the node writes no more heartbeats */
 	FACT_INSTANCE,	/* only in a trace: span_ms identifies a run of Corosync */
@@ -49,14 +42,12 @@ enum phrase_use {
 	WHY_AWAY = 1 << 5,	/* why a node's Corosync does not come back */
 	WHY_IDLE = 1 << 6,	/* why a node's Pacemaker does not come back */
 	/* How it is read. */
-	USE_YES = 1 << 7,	/* see enum timeline_fact */
-	USE_PAUSE = 1 << 8,	/* it is logged at the end of the %m ms that it is about */
-	USE_REPEATS = 1 << 9,	/* it is logged for each packet, so most are dropped */
-	USE_RETRIES = 1 << 10,	/* the program that asks for this fencing repeats it */
-	USE_HOST = 1 << 11,	/* the resource runs on the node */
-	USE_PROMOTED = 1 << 12, /* it is about the promoted role of the resource */
-	USE_HIDDEN = 1 << 13,	/* the table of events leaves it out */
-	USE_TRACED = 1 << 14,	/* the same, but only for times that a flight recorder covers */
+	USE_YES = 1 << 7,      /* see enum timeline_fact */
+	USE_PAUSE = 1 << 8,    /* it is logged at the end of the %m ms that it is about */
+	USE_REPEATS = 1 << 9,  /* it is logged for each packet, so most are dropped */
+	USE_RETRIES = 1 << 10, /* the program that asks for this fencing repeats it */
+	USE_HIDDEN = 1 << 11,  /* the table of events leaves it out */
+	USE_TRACED = 1 << 12,  /* the same, but only for times that a flight recorder covers */
 };
 
 /* A row of phrases.def: the head of a group, or a line. */

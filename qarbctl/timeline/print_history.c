@@ -1,114 +1,226 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The output of qarbctl history: one row for each incident. */
+/* The output of qarbctl history: the rows, and their total. */
+#include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "qarbctl/timeline/answer.h"
+#include "qarbctl/timeline/away.h"
 
-enum { HISTORY_SCREEN_ROWS = 18 };
-enum { COLUMN_NUMBER, COLUMN_WHEN, COLUMN_NODE, COLUMN_CAUSE, COLUMN_AWAY, COLUMN_COUNT };
+enum { HISTORY_SCREEN_ROWS = 18, HISTORY_NAMES_MAX = 2 };
+enum {
+	COLUMN_NUMBER,
+	COLUMN_WHEN,
+	COLUMN_NODE,
+	COLUMN_CAUSE,
+	COLUMN_SERVICE,
+	COLUMN_AWAY,
+	COLUMN_COUNT
+};
 
-struct history_row {
+struct history_line {
 	const char *cell[COLUMN_COUNT];
 };
 
-static const char *history_away(const struct timeline_away *away)
+/* Of the rows that were asked for. */
+struct history_total {
+	uint64_t rows, outages;
+	uint64_t unbounded; /* outages without a most time */
+	uint64_t unwatched; /* rows that may be no outage */
+	uint64_t most_ms, planned_ms;
+	uint64_t first_ms; /* of all records; 0: there are none */
+};
+
+static struct history_total history_add_up(const struct timeline *t,
+					   const struct timeline_question *q)
 {
-	if (away->state == AWAY_BACK)
-		return text_make("%s%s", away->at_least ? "more than " : "",
-				 text_seconds(away->to_ms - away->from_ms));
-	if (away->state == AWAY_NOT_BACK)
-		return "not back yet";
-	return away->state == AWAY_NONE ? "no service moved" : "not known";
+	struct history_total sum = {};
+
+	for (size_t i = 0; i < t->life_count; i++)
+		if (i == 0 || t->life[i].first_ms < sum.first_ms)
+			sum.first_ms = t->life[i].first_ms;
+	for (size_t i = 0; i < t->row_count; i++) {
+		const struct timeline_row *r = &t->row[i];
+
+		sum.rows += answer_is_asked(q, r) ? 1 : 0;
+		if (!answer_is_asked(q, r) || r->count == 0)
+			continue;
+		if (!outage_is_certain(&r->sum)) {
+			sum.unwatched++;
+			continue;
+		}
+		sum.outages++;
+		if (r->state != AWAY_BACK || r->sum.unbounded) {
+			sum.unbounded++;
+			continue;
+		}
+		sum.most_ms += r->sum.most_ms;
+		sum.planned_ms += away_class(t, r) == OUTAGE_PLANNED ? r->sum.most_ms : 0;
+	}
+	return sum;
+}
+
+static const char *history_services(const struct timeline *t, const struct timeline_row *r)
+{
+	size_t configured = 0;
+
+	if (r->count == 0)
+		return "-";
+	for (const struct timeline_life *l = t->life; l < t->life + t->life_count; l++)
+		configured += l->first_ms <= r->last->end_ms && l->gone_ms >= r->begin_ms ? 1 : 0;
+	return r->count > HISTORY_NAMES_MAX && r->count >= configured
+		       ? "all"
+		       : away_services(r, HISTORY_NAMES_MAX);
+}
+
+static const char *history_cause(const struct timeline *t, const struct timeline_row *r)
+{
+	const struct timeline_incident *i = r->incident;
+	const char *cause = i != nullptr ? answer_fill(t, &i->cause, i->cause.group->brief)
+					 : away_brief(r);
+
+	if (i != nullptr && i->result != nullptr && !i->result->yes)
+		return text_make("%s; fencing failed", cause);
+	if (i == nullptr && r->sum.troubled)
+		return text_make("%s; an operation failed", cause);
+	if (r->count != 0 && away_class(t, r) == OUTAGE_PLANNED)
+		return text_make("%s (planned)", cause);
+	return cause;
 }
 
 /* in: zone, which the head of the table names. */
-static struct history_row history_row(const struct timeline *t, const struct timeline_incident *i,
-				      const char *zone)
+static struct history_line history_line(const struct timeline *t, const struct timeline_row *r,
+					const char *zone)
 {
-	const char *own_zone = answer_zone(i->begin_ms);
+	const struct timeline_incident *i = r->incident;
+	const char *own_zone = answer_zone(r->begin_ms);
 	bool other_zone = strcmp(own_zone, zone) != 0;
-	bool failed = i->result != nullptr && !i->result->yes;
-
-	return (struct history_row){ {
-		text_make("%zu", (size_t)(i - t->incident) + 1),
-		text_make("%s%s%s%s", i->before ? "before " : "",
-			  ctl_local_time((time_t)(i->begin_ms / 1000)), other_zone ? " " : "",
+	bool before = i != nullptr ? i->before : r->sum.unbounded;
+	struct history_line line = { {
+		text_make("%" PRIu64, timeline_number(t, r)),
+		text_make("%s%s%s%s", before ? "before " : "",
+			  ctl_local_time((time_t)(r->begin_ms / 1000)), other_zone ? " " : "",
 			  other_zone ? own_zone : ""),
-		i->cause.others != 0 ? "unclear" : node_names_one(t, i->node_id),
-		text_make("%s%s", answer_fill(t, &i->cause, i->cause.group->brief),
-			  failed ? "; fencing failed" : ""),
-		history_away(&i->away),
+		i != nullptr ? node_names_one(t, i->node_id) : r->outage->from,
+		history_cause(t, r),
+		history_services(t, r),
+		away_length(r),
 	} };
+
+	if (i != nullptr && i->cause.others != 0)
+		line.cell[COLUMN_NODE] = "unclear";
+	if (i != nullptr && i->away != i->row)
+		line.cell[COLUMN_AWAY] = text_make("see %" PRIu64, timeline_number(t, i->away));
+	return line;
 }
 
-static void history_print_row(const struct history_row *row, const size_t width[COLUMN_COUNT])
-{
-	for (size_t k = 0; k < COLUMN_AWAY; k++)
-		(void)printf("%-*s  ", (int)width[k], row->cell[k]);
-	(void)puts(row->cell[COLUMN_AWAY]);
-}
-
-static void history_print_table(const struct timeline *t, const struct timeline_incident *first,
+static void history_print_table(const struct timeline *t, const struct timeline_question *q,
 				size_t count)
 {
-	const char *zone = answer_zone(first->begin_ms);
-	const struct history_row head = { { "#", text_make("WHEN (%s)", zone), "NODE", "CAUSE",
-					    "SERVICE AWAY" } };
-	size_t width[COLUMN_COUNT] = {};
+	struct history_line *line = calloc(count + 1, sizeof(*line));
+	size_t width[COLUMN_COUNT] = {}, made = 0;
+	const char *zone = nullptr;
 
-	for (size_t i = 0; i <= count; i++) {
-		const struct history_row row = i < count ? history_row(t, first + i, zone) : head;
-
+	if (line == nullptr)
+		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
+	for (const struct timeline_row *r = t->row; made < count; r++) {
+		if (!answer_is_asked(q, r))
+			continue;
+		zone = zone != nullptr ? zone : answer_zone(r->begin_ms);
+		line[++made] = history_line(t, r, zone);
+	}
+	line[0] = (struct history_line){ { "#", text_make("WHEN (%s)", zone), "NODE", "CAUSE",
+					   "SERVICE", "AWAY" } };
+	for (size_t i = 0; i <= count; i++)
 		for (size_t k = 0; k < COLUMN_COUNT; k++)
-			width[k] = (size_t)max_u64(width[k], strlen(row.cell[k]));
+			width[k] = (size_t)max_u64(width[k], strlen(line[i].cell[k]));
+	for (size_t i = 0; i <= count; i++) {
+		for (size_t k = 0; k < COLUMN_AWAY; k++)
+			(void)printf("%-*s  ", (int)width[k], line[i].cell[k]);
+		(void)puts(line[i].cell[COLUMN_AWAY]);
 	}
-	history_print_row(&head, width);
-	for (size_t i = 0; i < count; i++) {
-		const struct history_row row = history_row(t, first + i, zone);
+	free(line);
+}
 
-		history_print_row(&row, width);
+static void history_print_total(const struct history_total *sum)
+{
+	uint64_t bounded = sum->outages - sum->unbounded;
+
+	if (sum->first_ms == 0) {
+		(void)puts("The times away are not known, because no fence bridge's records were "
+			   "read");
+		return;
 	}
+	(void)printf("total: %" PRIu64 " outage%s", bounded, bounded == 1 ? "" : "s");
+	if (bounded != 0)
+		(void)printf(", at most %s", away_seconds(sum->most_ms));
+	if (sum->planned_ms != 0)
+		(void)printf(", of which %s were planned", away_seconds(sum->planned_ms));
+	if (sum->unbounded != 0)
+		(void)printf("; %" PRIu64 " more of unknown length", sum->unbounded);
+	if (sum->unwatched != 0)
+		(void)printf("; %" PRIu64 " time%s not watched", sum->unwatched,
+			     sum->unwatched == 1 ? "" : "s");
+	(void)printf(". Records begin at %s\n", ctl_local_time((time_t)(sum->first_ms / 1000)));
 }
 
 static void history_print(const struct timeline *t, const struct timeline_question *q,
-			  const struct timeline_incident *first, size_t count)
+			  const struct history_total *sum)
 {
-	size_t shown = q->verbose ? count : (size_t)min_u64(count, HISTORY_SCREEN_ROWS);
+	uint64_t shown = q->verbose ? sum->rows : min_u64(sum->rows, HISTORY_SCREEN_ROWS);
 
-	if (count != 0)
-		history_print_table(t, first, shown);
+	if (sum->rows != 0)
+		history_print_table(t, q, (size_t)shown);
 	else if (q->since_ms == 0)
 		(void)puts("no incident is recorded");
 	else
 		(void)printf("no incident is recorded since %s %s\n",
 			     ctl_local_time((time_t)(q->since_ms / 1000)),
 			     answer_zone(q->since_ms));
-	if (shown < count)
-		(void)printf("and %zu earlier ones, which --verbose lists\n", count - shown);
+	if (shown < sum->rows)
+		(void)printf("and %" PRIu64 " earlier ones, which --verbose lists\n",
+			     sum->rows - shown);
 	answer_print_gaps(t);
+	history_print_total(sum);
+}
+
+static void history_emit_total(struct emit *e, const struct history_total *sum)
+{
+	field_open(e, FIELD_OBJECT, "total", "The sum of the listed outages that are certain.");
+	FIELD(e, "outages", sum->outages, "Their number.");
+	FIELD(e, "unknown_length", sum->unbounded, "How many of them have no most_ms.");
+	FIELD(e, "most_ms", sum->most_ms, "The sum of most_ms of the others.");
+	FIELD(e, "planned_ms", sum->planned_ms, "The part of that sum which was planned.");
+	FIELD(e, "records_begin_unix_ms", FIELD_UNLESS(0, sum->first_ms),
+	      "The time of the oldest record. Nothing is known about earlier outages.");
+	field_close(e);
 }
 
 void print_history(const struct timeline *t, const struct timeline_question *q)
 {
-	const struct timeline_incident *first = nullptr;
-	size_t count = 0;
+	const struct history_total sum = history_add_up(t, q);
 	struct emit e;
 
-	for (size_t i = 0; i < t->incident_count; i++)
-		if (answer_is_asked(q, &t->incident[i]) && count++ == 0)
-			first = &t->incident[i];
 	if (q->form == FORM_TEXT) {
-		history_print(t, q, first, count);
+		history_print(t, q, &sum);
 		return;
 	}
 	field_begin(&e, q->form, "history");
 	field_open(&e, FIELD_LIST, "incidents", "The incidents, the newest first.");
-	for (size_t i = 0; i < count; i++) {
+	for (size_t i = 0; i < t->incident_count; i++) {
+		if (!answer_is_asked(q, t->incident[i].row))
+			continue;
 		field_open(&e, FIELD_OBJECT, "incident", "One absence of a node.");
-		answer_emit_incident(&e, t, first + i);
+		answer_emit_incident(&e, t, &t->incident[i]);
 		field_close(&e);
 	}
 	field_close(&e);
 	answer_emit_gaps(&e, t);
+	field_open(&e, FIELD_LIST, "outages", "The outages of services, the newest first.");
+	for (size_t i = 0; i < t->row_count; i++)
+		if (t->row[i].count != 0 && answer_is_asked(q, &t->row[i]))
+			away_emit_outage(&e, t, &t->row[i]);
+	field_close(&e);
+	history_emit_total(&e, &sum);
 	field_end(&e);
 }

@@ -5,6 +5,7 @@
 
 #include "qarbctl/show/show.h"
 #include "qarbctl/timeline/answer.h"
+#include "qarbctl/timeline/away.h"
 
 static const char *const text_kind_words[TIMELINE_KIND_COUNT] = { "ring",    "quorum", "vote",
 								  "grant",   "node",   "arbiter",
@@ -12,7 +13,8 @@ static const char *const text_kind_words[TIMELINE_KIND_COUNT] = { "ring",    "qu
 
 /* What is shown. Times are 0 if they are not known. */
 struct text_view {
-	/* The chosen incident, and those of the nodes that were lost with it. */
+	const struct timeline_row *row; /* the chosen one, or nullptr */
+	/* Its incident, and those of the nodes that were lost with it. */
 	const struct timeline_incident *incident[NODES_MAX];
 	size_t count;
 	uint64_t lost;
@@ -89,21 +91,52 @@ static void text_close(const struct timeline *t, struct text_view *v, uint64_t n
 			v->end = e + 1;
 }
 
+/* Without a number, the latest incident comes before a later outage that has none.
+ * returns: nullptr if no row was asked for. */
+static const struct timeline_row *text_choose_row(const struct timeline *t,
+						  const struct timeline_question *q)
+{
+	if (q->number != 0)
+		return &t->row[q->number - 1];
+	for (size_t i = 0; i < t->incident_count; i++)
+		if (answer_is_asked(q, t->incident[i].row))
+			return t->incident[i].row;
+	for (size_t i = 0; i < t->row_count; i++)
+		if (answer_is_asked(q, &t->row[i]))
+			return &t->row[i];
+	return nullptr;
+}
+
+static void text_include_time(const struct timeline *t, struct text_view *v, uint64_t from_ms,
+			      uint64_t to_ms)
+{
+	for (const struct timeline_entry *e = events_seek(t, from_ms);
+	     e < TIMELINE_END(t) && e->at_ms <= to_ms; e++)
+		text_include(v, e->hidden ? nullptr : e);
+}
+
+/* Is this the chosen row, or another one of its incidents? */
+static bool text_shows(const struct text_view *v, const struct timeline_row *r)
+{
+	for (size_t k = 0; k < v->count; k++)
+		if (r->incident == v->incident[k])
+			return true;
+	return r == v->row;
+}
+
 static void text_choose_incident(const struct timeline *t, const struct timeline_question *q,
 				 struct text_view *v)
 {
 	const struct timeline_incident *end = t->incident + t->incident_count;
-	const struct timeline_incident *chosen = t->incident + (q->number != 0 ? q->number - 1 : 0);
+	const struct timeline_incident *chosen = v->row != nullptr ? v->row->incident : nullptr;
 	uint64_t next_ms = UINT64_MAX;
 
-	while (q->number == 0 && chosen < end && !answer_is_asked(q, chosen))
-		chosen++;
-	for (const struct timeline_incident *i = t->incident; chosen < end && i < end; i++)
+	for (const struct timeline_incident *i = t->incident; chosen != nullptr && i < end; i++)
 		if (incident_same_event(chosen, i) && v->count < NODES_MAX)
 			text_add_incident(t, v, i);
 		else if (i < chosen)
 			next_ms = i->begin_ms;
-	if (v->first != nullptr && v->end != nullptr) {
+	if (chosen != nullptr && v->first != nullptr && v->end != nullptr) {
 		if (chosen->loss != nullptr)
 			text_open_at_ring(t, v, chosen->loss);
 		text_close(t, v, next_ms);
@@ -119,12 +152,13 @@ static void text_choose_incident(const struct timeline *t, const struct timeline
 static void text_choose(const struct timeline *t, const struct timeline_question *q,
 			struct text_view *v)
 {
-	if (!q->events_only)
-		text_choose_incident(t, q, v);
+	v->row = q->events_only ? nullptr : text_choose_row(t, q);
+	if (q->events_only)
+		text_include_time(t, v, q->since_ms, q->until_ms);
+	else if (v->row != nullptr && v->row->incident == nullptr)
+		text_include_time(t, v, v->row->begin_ms, v->row->last->end_ms + TIMELINE_SKEW_MS);
 	else
-		for (const struct timeline_entry *e = events_seek(t, q->since_ms);
-		     e < TIMELINE_END(t) && e->at_ms <= q->until_ms; e++)
-			text_include(v, e->hidden ? nullptr : e);
+		text_choose_incident(t, q, v);
 	if (v->first != nullptr && !v->seen)
 		v->zero_ms = v->first->at_ms;
 }
@@ -199,33 +233,26 @@ static void text_print_when(const struct timeline *t, const struct timeline_inci
 	(void)printf("\n");
 }
 
-static void text_print_age(const struct timeline *t, const struct timeline_incident *i)
+/* An outage that no incident explains. Pacemaker and the agents log why. */
+static void text_print_outage(const struct timeline_row *r)
 {
-	(void)printf("age:  %s ago; times are in %s; this is incident %zu of 'qarbctl history'\n",
-		     text_time(timeline_earlier((uint64_t)time(nullptr) * 1000U, i->begin_ms)),
-		     answer_zone(i->begin_ms), (size_t)(i - t->incident) + 1);
+	(void)printf("when: %s%s\n", time_of_day(r->begin_ms),
+		     r->sum.unbounded ? ", or earlier" : ", at the earliest");
+	(void)printf("why:  %s\n", away_meaning(r));
+	if (outage_class_of(&r->sum) != OUTAGE_PLANNED && outage_is_certain(&r->sum))
+		(void)printf("do:   read the journal of %s, and of the node that was the DC: "
+			     "journalctl --since=@%" PRIu64 " --until=@%" PRIu64 "\n",
+			     r->outage->from,
+			     timeline_earlier(r->begin_ms, TIMELINE_REACTION_MS) / 1000,
+			     (r->last->end_ms + TIMELINE_REACTION_MS) / 1000);
 }
 
-/* The ends of the parts are rounded, and not their lengths, so that these add up. */
-static void text_print_away(const struct timeline_away *away)
+static void text_print_age(const struct timeline *t, const struct timeline_row *r)
 {
-	uint64_t before_ms = 0;
-
-	if (away->state == AWAY_NONE)
-		(void)puts("away: no service moved");
-	else if (away->state == AWAY_NOT_BACK)
-		(void)printf("away: %s, since %s; no line shows that all run again\n",
-			     away->services, time_of_day(away->from_ms));
-	else if (away->state == AWAY_BACK)
-		(void)printf("away: %s, %s %s\n", away->services,
-			     away->at_least ? "more than" : "about",
-			     text_seconds(away->to_ms - away->from_ms));
-	for (const struct timeline_part *p = away->part; p < away->part + away->part_count; p++) {
-		uint64_t end_ms = (p->to_ms - away->from_ms) / 100 * 100;
-
-		(void)printf("%11s  %s\n", text_seconds(end_ms - before_ms), p->text);
-		before_ms = end_ms;
-	}
+	(void)printf("age:  %s ago; times are in %s; this is incident %" PRIu64
+		     " of 'qarbctl history'\n",
+		     text_time(timeline_earlier((uint64_t)time(nullptr) * 1000U, r->begin_ms)),
+		     answer_zone(r->begin_ms), timeline_number(t, r));
 }
 
 static void text_print_answer(const struct timeline *t, const struct text_view *v)
@@ -240,18 +267,15 @@ static void text_print_answer(const struct timeline *t, const struct text_view *
 		if (i->back != nullptr)
 			(void)printf("back: %s\n", time_of_day(i->back->at_ms));
 	}
-	/* Nodes that were lost together share one account, unless each had services. */
-	for (size_t k = 0; k < v->count; k++) {
-		bool shown = false;
-
-		for (size_t m = 0; m < k; m++)
-			shown = shown ||
-				v->incident[m]->away.services == v->incident[k]->away.services;
-		if (!shown)
-			text_print_away(&v->incident[k]->away);
-	}
-	if (v->count != 0)
-		text_print_age(t, v->incident[0]);
+	if (v->row != nullptr && v->row->incident == nullptr)
+		text_print_outage(v->row);
+	for (size_t k = 0; k < t->row_count; k++)
+		if (t->row[k].count != 0 && text_shows(v, &t->row[k]))
+			away_print(&t->row[k]);
+	if (v->count != 0 && v->incident[0]->away->state == AWAY_NONE)
+		away_print(v->incident[0]->away);
+	if (v->row != nullptr)
+		text_print_age(t, v->row);
 	if (v->obstacle.group != nullptr) {
 		(void)printf("not back: %s\n", node_names_one(t, v->obstacle.node_id));
 		text_print_why(t, &v->obstacle, nullptr);
@@ -284,11 +308,11 @@ static void text_print_events(const struct timeline *t, const struct text_view *
 static void text_print(const struct timeline *t, const struct timeline_question *q,
 		       const struct text_view *v)
 {
-	if (v->first == nullptr)
+	if (v->first == nullptr && v->row == nullptr)
 		(void)puts(q->events_only ? "nothing is recorded since then"
 					  : "no loss of a node is recorded");
 	/* A node that was fenced has usually not seen that itself. */
-	if (v->first == nullptr && !q->events_only && answer_has_unasked(t))
+	if (v->row == nullptr && !q->events_only && answer_has_unasked(t))
 		(void)puts("do:   run 'qarbctl timeline --all-nodes', because another node may "
 			   "know more");
 	text_print_answer(t, v);
@@ -359,6 +383,11 @@ static void text_emit(const struct timeline *t, const struct text_view *v, enum 
 		field_close(&e);
 	}
 	answer_emit_gaps(&e, t);
+	field_open(&e, FIELD_LIST, "outages", "The outages of services. Empty with --since.");
+	for (size_t k = 0; k < t->row_count; k++)
+		if (t->row[k].count != 0 && text_shows(v, &t->row[k]))
+			away_emit_outage(&e, t, &t->row[k]);
+	field_close(&e);
 	field_end(&e);
 }
 

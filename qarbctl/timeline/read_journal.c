@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Reads the journals of this node and, by ssh, of the others. Each has its own process, so a node
- * that hangs does not use up the time of the others. */
+/* Reads the journal of this node and, by ssh, the records and journals of the others. Each has its
+ * own process, so a node that hangs does not use up the time of the others. */
 #include <errno.h>
 #include <inttypes.h>
 #include <signal.h>
@@ -10,6 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "client/outagefile.h"
 #include "qarbctl/change/steps/ssh.h"
 #include "qarbctl/timeline/timeline.h"
 #include "sys/child.h"
@@ -121,13 +122,23 @@ static enum journal_result journal_fetch_here(char *command, uint64_t end_ms, FI
 	return journal_run(argv, end_ms, output);
 }
 
+/* Firewalls limit the number of logins, so one login fetches the records too. The exit status is
+ * that of journalctl. */
+static const char *const *journal_remote_command(const struct ssh_login *login, const char *command)
+{
+	static const char *words[2];
+
+	words[0] = text_make("cat %s" OUTAGEFILE_OLD " %s ; echo ; %s%s", outagefile_path,
+			     outagefile_path, login->sudo ? "sudo -n " : "", command);
+	return ssh_command(login, words);
+}
+
 /* As for `setup`, the node's name is tried first, and then its first address. */
 static enum journal_result journal_fetch_by_ssh(const struct timeline *t,
 						const struct journal_reader *r, const char *command,
 						uint64_t end_ms)
 {
 	const char *const hosts[] = { r->name, r->remote->address[0] };
-	const char *const words[] = { command, nullptr };
 	enum journal_result result = JOURNAL_NO_LOGIN;
 	uint64_t began_ms = clock_now_ms();
 
@@ -138,7 +149,7 @@ static enum journal_result journal_fetch_by_ssh(const struct timeline *t,
 			continue;
 		login = ssh_login_to(r->name, hosts[i], t->ssh_user);
 		login.hurried = !t->patient;
-		result = journal_run(ssh_command(&login, words), end_ms, r->output);
+		result = journal_run(journal_remote_command(&login, command), end_ms, r->output);
 		if (login.hurried && clock_now_ms() > began_ms + JOURNAL_AT_ONCE_MS)
 			break;
 	}
@@ -229,6 +240,19 @@ static void journal_finish(struct timeline *t, struct journal_reader *r, uint64_
 					 journal_reasons[result]));
 }
 
+/* A cluster without any records gets one line about that, in place of one for each node. */
+static void journal_miss_records(struct timeline *t, const struct journal_reader *r)
+{
+	bool found = t->writer_count == 0 || !r->remote->read;
+
+	for (size_t i = 0; i < t->writer_count; i++)
+		found |= node_names_find_name(t, t->writer[i].head.node) == r->node_id;
+	if (!found)
+		events_add_gap(
+			t, node_names_one(t, r->node_id),
+			"its records of outages: there are none, or sudo does not allow cat");
+}
+
 void read_journal(struct timeline *t, uint64_t from_ms, uint64_t end_ms)
 {
 	struct journal_reader reader[NODES_MAX + 1] = { { .node_id = t->own_id } };
@@ -246,4 +270,6 @@ void read_journal(struct timeline *t, uint64_t from_ms, uint64_t end_ms)
 		journal_start(t, &reader[i], command, end_ms);
 	for (size_t i = 0; i < count; i++)
 		journal_finish(t, &reader[i], from_ms, end_ms);
+	for (size_t i = 1; i < count; i++)
+		journal_miss_records(t, &reader[i]);
 }

@@ -6,7 +6,8 @@
  *	TIME HOST PROGRAM [PID] (FUNCTION) TEXT | MORE     pacemaker.log
  *	TIME [PID] HOST PROGRAM TEXT                       corosync.log
  *
- * journalctl indents the further lines of a message, so these are never taken for lines of a log.
+ * Lines of the file in which a fence bridge records outages may come in between. journalctl indents
+ * the further lines of a message, so these are never taken for lines of a log.
  */
 #include <ctype.h>
 #include <inttypes.h>
@@ -272,6 +273,8 @@ static void log_add_entry(struct log_source *s, const struct log_line *line)
 	uint32_t node_id = log_node(s, line->host);
 	struct timeline_entry *e;
 
+	if (phrase == nullptr && strcmp(line->program, "qarb-fence-bridge") == 0)
+		(void)records_add(s->t, line->message, true);
 	if (phrase == nullptr)
 		return;
 	e = events_add(s->t, phrase->kind, log_time_ms(line));
@@ -357,7 +360,9 @@ const char *read_log(struct timeline *t, FILE *f, const char *path)
 
 		if (++number == 1)
 			problem = log_find_magic(text);
-		if (log_parse(start, &line)) {
+		if (records_add(t, start, false)) {
+			good++;
+		} else if (log_parse(start, &line)) {
 			good++;
 			hostless += strchr(line.host, '[') != nullptr ? 1 : 0;
 			log_add_entry(&s, &line);
@@ -397,7 +402,7 @@ uint64_t read_log_of_node(struct timeline *t, FILE *f, uint32_t node_id)
 	while ((n = getline(&text, &capacity, f)) > 0 && text[n - 1] == '\n') {
 		struct log_line line = { .seconds = 0 };
 
-		if (!log_parse(text, &line))
+		if (records_add(t, text, false) || !log_parse(text, &line))
 			continue;
 		oldest_ms = log_time_ms(&line);
 		log_add_entry(&s, &line);

@@ -11,15 +11,17 @@
 
 #include "base/number.h"
 #include "cib/fencing/fences_first.h"
+#include "client/outagefile.h"
 #include "qarbctl/change/steps/ssh.h"
+#include "qarbctl/timeline/answer.h"
 #include "sys/clock.h"
 #include "sys/tracefile.h"
 
 #define TIMELINE_SOURCES_HELP                                                                      \
-	"The command reads this node's flight recorder and journal, and by ssh the journals of\n"  \
-	"the other nodes.  Each FILE is a flight recorder, or a log that journalctl, syslog,\n"    \
-	"Pacemaker or Corosync has written.  TIME is \"YYYY-MM-DD HH:MM:SS\", HH:MM, or an age\n"  \
-	"such as 90s, 30min, 2h or 1d.\n"                                                          \
+	"The command reads this node's records of outages, flight recorder and journal, and by\n"  \
+	"ssh the records and journals of the other nodes.  Each FILE has such records, or is a\n"  \
+	"flight recorder, or a log that journalctl, syslog, Pacemaker or Corosync has written.\n"  \
+	"TIME is \"YYYY-MM-DD HH:MM:SS\", HH:MM, or an age such as 90s, 30min, 2h, 1d or 1y.\n"    \
 	"\n"
 #define TIMELINE_OPTIONS_HELP                                                                      \
 	"      --all-nodes       read the other nodes also with FILE or --config, and give a\n"    \
@@ -30,16 +32,16 @@
 
 static const char history_help[] =
 	"Usage: qarbctl history [OPTION]... [FILE]...\n"
-	"List the incidents of the last week: which node was lost, fenced or shut down, when,\n"
-	"why, and how long a service was away.  'qarbctl timeline NUMBER' explains one.\n"
-	"\n" TIMELINE_SOURCES_HELP "  -S, --since=TIME      list the incidents since TIME\n"
-	"  -U, --until=TIME      list the incidents up to TIME\n"
+	"List the outages of services and the lost nodes of the last week: when, why, and for\n"
+	"how long a service was away.  'qarbctl timeline NUMBER' explains a row.\n"
+	"\n" TIMELINE_SOURCES_HELP "  -S, --since=TIME      list the rows since TIME\n"
+	"  -U, --until=TIME      list the rows up to TIME\n"
 	"  -v, --verbose         list more than fits on a screen, as in a "
 	"pipe\n" TIMELINE_OPTIONS_HELP;
 
 static const char timeline_help[] =
 	"Usage: qarbctl timeline [OPTION]... [NUMBER] [FILE]...\n"
-	"Explain the latest incident, or the one that has this NUMBER in 'qarbctl history':\n"
+	"Explain the latest loss of a node, or the row with this NUMBER in 'qarbctl history':\n"
 	"which node was lost or fenced, the line of a log that says why, and where the time\n"
 	"went until the services ran again.\n"
 	"\n" TIMELINE_SOURCES_HELP
@@ -51,13 +53,13 @@ enum { TIMELINE_WEEK_MS = 7 * 86400 * 1000 };
 
 /* ---- input ---- */
 
-/* A trace begins with a small letter or with a comment, and a log with a time. */
+/* A trace begins with a small letter or with a comment, a log with a time, and records with "o". */
 static void timeline_read_given(struct timeline *t, FILE *f, const char *path)
 {
 	int first = ungetc(getc(f), f);
 	const char *problem = nullptr;
 
-	if (first == '#' || (first >= 'a' && first <= 'z'))
+	if (first == '#' || (first >= 'a' && first <= 'z' && first != OUTAGEWIRE_MAGIC[0]))
 		read_trace(t, f, path);
 	else
 		problem = read_log(t, f, path);
@@ -84,6 +86,18 @@ static void timeline_read(void *timeline, const char *path)
 		read_trace(t, f, path);
 	if (f != nullptr)
 		(void)fclose(f);
+}
+
+static void timeline_read_records(struct timeline *t, const char *path)
+{
+	FILE *f = fopen(path, "re");
+
+	if (f == nullptr && errno != ENOENT)
+		command_warn("%s: %s", path, strerror(errno));
+	if (f == nullptr)
+		return;
+	(void)read_log_of_node(t, f, 0);
+	(void)fclose(f);
 }
 
 /* returns: the id of this node; 0: not known. */
@@ -126,6 +140,8 @@ static void timeline_read_all(struct timeline *t, struct timeline_question *q, i
 		command_exit(COMMAND_NOT_PERMITTED);
 	tracefile_visit(timeline_read, t);
 	t->own_id = timeline_find_own_id(t);
+	timeline_read_records(t, text_make("%s" OUTAGEFILE_OLD, outagefile_path));
+	timeline_read_records(t, outagefile_path);
 	t->reading_given = true;
 	for (int i = 0; i < count; i++)
 		timeline_read(t, files[i]);
@@ -144,7 +160,8 @@ static uint64_t timeline_parse_age(const char *text)
 	static const struct {
 		const char *unit;
 		uint32_t seconds;
-	} units[] = { { "s", 1 }, { "min", 60 }, { "m", 60 }, { "h", 3600 }, { "d", 86400 } };
+	} units[] = { { "s", 1 },     { "min", 60 },	  { "m", 60 },	       { "h", 3600 },
+		      { "d", 86400 }, { "w", 7 * 86400 }, { "y", 366 * 86400 } };
 	size_t digits = strspn(text, "0123456789");
 
 	for (size_t i = 0; i < ARRAY_SIZE(units) && digits != 0 && digits <= 7; i++)
@@ -191,7 +208,7 @@ static uint64_t timeline_time_option(const char *option, const char *text, uint6
 	if (text != nullptr && at_ms == 0)
 		COMMAND_FAIL(COMMAND_USAGE,
 			     "--%s=%s: must be a past time (\"YYYY-MM-DD HH:MM:SS\" or HH:MM), or "
-			     "an age such as 90s, 30min, 2h or 1d",
+			     "an age such as 90s, 30min, 2h, 1d or 1y",
 			     option, text);
 	return at_ms;
 }
@@ -244,9 +261,9 @@ static const struct timeline *timeline_prepare(bool history, int argc, char **ar
 	q->events_only = !history && since != nullptr && q->number == 0;
 	q->verbose = q->verbose || !isatty(STDOUT_FILENO);
 	ssh_check_user(ssh_user);
-	free(t.entry);
-	free(t.incident);
-	t = (struct timeline){ .patient = all_nodes, .ssh_user = ssh_user };
+	timeline_clear(&t);
+	t.patient = all_nodes;
+	t.ssh_user = ssh_user;
 	/* Files and another configuration may describe another cluster. */
 	t.all_nodes = all_nodes || ssh_user != nullptr || (argc == 0 && config == nullptr);
 	node_names_read(&t, config);
@@ -257,6 +274,7 @@ static const struct timeline *timeline_prepare(bool history, int argc, char **ar
 			     config != nullptr ? config : CTL_CONFIG);
 	timeline_read_all(&t, q, argc, argv);
 	find_incidents(&t);
+	rows_make(&t);
 	return &t;
 }
 
@@ -272,9 +290,10 @@ int timeline_main(int argc, char **argv)
 {
 	struct timeline_question q = { .form = FORM_TEXT };
 	const struct timeline *t = timeline_prepare(false, argc, argv, &q);
+	const struct timeline_question since = { .since_ms = q.since_ms, .until_ms = UINT64_MAX };
 
-	if (q.number > t->incident_count ||
-	    (q.number != 0 && t->incident[q.number - 1].begin_ms < q.since_ms))
+	if (q.number > t->row_count ||
+	    (q.number != 0 && !answer_is_asked(&since, &t->row[q.number - 1])))
 		return command_refuse(COMMAND_FAILED,
 				      "there is no incident %" PRIu64
 				      ": see 'qarbctl history', and "

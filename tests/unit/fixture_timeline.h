@@ -5,6 +5,7 @@
 
 #include "fixture_tool.h"
 #include "base/util.h"
+#include "client/outagefile.h"
 #include "qarbctl/timeline/timeline.h"
 #include "sys/tracefile.h"
 
@@ -86,6 +87,8 @@ static inline int make_node(void **state)
 	fixture_path("", dir);
 	tracefile_saved_dir = dir;
 	tracefile_live_dir = "/nonexistent";
+	fixture_path("outages", path);
+	outagefile_path = text_make("%s", path);
 	put("trace-0.txt", survivor, path);
 	write_conf(
 		"totem {\n cluster_name: demo\n}\nnodelist {\n node {\n  nodeid: 1\n  name: one\n"
@@ -95,8 +98,9 @@ static inline int make_node(void **state)
 
 static inline int remove_node(void **state)
 {
-	static const char *const names[] = { "trace-0.txt", "trace-1.txt", "other", "log",
-					     "journalctl",  "ssh",	   "calls", "cib.xml" };
+	static const char *const names[] = { "trace-0.txt", "trace-1.txt", "other",
+					     "log",	    "journalctl",  "ssh",
+					     "calls",	    "cib.xml",	   "outages" };
 
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		char path[BLKDEV_PATH_SIZE];

@@ -54,7 +54,8 @@ static void all_nodes_finds_the_cause_in_the_journal_of_the_lost_node(void **)
 	expect("\nwhy:  A daemon of the cluster crashed on two, or was killed.\n"
 	       "log:  2025-12-17 19:33:40.000 two systemd: corosync.service: Main process exited, "
 	       "code=dumped, status=<\"?[2J?&>\n");
-	assert_non_null(strstr(ssh_calls(), " -l root -- two echo ; journalctl "));
+	assert_non_null(strstr(ssh_calls(), " -l root -- two echo ; cat "));
+	assert_non_null(strstr(ssh_calls(), "/outages ; echo ; journalctl "));
 	assert_null(strstr(ssh_calls(), "--boot"));
 	assert_null(strstr(ssh_calls(), "-- one"));
 }
@@ -67,7 +68,8 @@ static void all_nodes_tries_the_address_and_uses_sudo(void **)
 			      "--ssh-user=admin", nullptr),
 			 COMMAND_DONE);
 	expect("crashed on two");
-	assert_non_null(strstr(ssh_calls(), " -l admin -- 127.0.0.2 echo ; sudo -n journalctl "));
+	assert_non_null(strstr(ssh_calls(), " -l admin -- 127.0.0.2 echo ; sudo -n cat "));
+	assert_non_null(strstr(ssh_calls(), " ; echo ; sudo -n journalctl "));
 	refused(call(timeline_main, "timeline", "--all-nodes", "--ssh-user=-oX", nullptr),
 		COMMAND_USAGE, "must be the name of a user");
 	write_conf("totem {\n cluster_name: demo\n}\n");
@@ -100,8 +102,9 @@ static void read_journals(struct timeline *t, uint64_t limit_ms)
 {
 	const char *path = text_make("%s", getenv("PATH"));
 
-	free(t->entry);
-	*t = (struct timeline){ .all_nodes = true, .own_id = 1 };
+	timeline_clear(t);
+	t->all_nodes = true;
+	t->own_id = 1;
 	node_names_read(t, conf);
 	assert_int_equal(setenv("PATH", dir, 1), 0);
 	read_journal(t, 0, clock_now_ms() + limit_ms);
@@ -178,6 +181,24 @@ static void a_node_that_was_silent_all_week_has_a_row_only_if_corosync_ran(void 
 		else
 			expect_not("2025-12-18");
 	}
+}
+
+static void the_records_of_another_node_come_with_its_journal(void **)
+{
+	static const char records[] =
+		"outage-back service=app from=one host=two kind=failed least_ms=1000 most_ms=1500 "
+		"after=0x1 run=0x2 call=1 node=%s unix_ms=1766000090000 format=1\n";
+	char path[BLKDEV_PATH_SIZE];
+
+	have_journal("");
+	have_ssh(text_make("printf '%s' two", records));
+	assert_int_equal(call(history_main, "history", "-c", conf, "--all-nodes", nullptr), 0);
+	expect("a service failed  app      1.5 s\n");
+	expect_not("not read: the journal of two");
+	have_ssh("");
+	put("outages", text_make(records, "one"), path);
+	assert_int_equal(call(history_main, "history", "-c", conf, "--all-nodes", nullptr), 0);
+	expect("not read: the journal of two: its records of outages: ");
 }
 
 static void a_journal_that_is_not_persistent_is_named(void **)
@@ -272,13 +293,11 @@ static void nodes_are_found_by_the_names_of_the_cib_and_by_short_host_names(void
 		   " node {\n  nodeid: 2\n }\n node {\n  nodeid: 3\n  name: db.south\n }\n}\n");
 	put("cib.xml",
 	    "<cib><configuration><nodes><node id='1' uname='web.north'/>"
-	    "<node uname='db.north' id='2'/><node id='3' uname='old'/></nodes><resources>"
-	    "<primitive id='app' class='ocf'/><group id='g'><primitive id='bmc' class='stonith'/>"
-	    "</group></resources></configuration></cib>",
+	    "<node uname='db.north' id='2'/><node id='3' uname='old'/></nodes>"
+	    "</configuration></cib>",
 	    other);
 	node_names_read(&t, conf);
 	node_names_read_cib(&t, other);
-	assert_string_equal(t.fence_devices, " bmc ");
 	assert_int_equal(node_names_find_name(&t, "DB.north"), 2);
 	assert_int_equal(node_names_find_name(&t, "old"), 0);
 	assert_int_equal(node_names_find_host(&t, "web"), 1);
@@ -296,6 +315,7 @@ int main(void)
 		TEST(a_node_that_is_off_gets_one_short_attempt),
 		TEST(each_match_of_the_journal_has_a_trusted_field),
 		TEST(a_node_that_was_silent_all_week_has_a_row_only_if_corosync_ran),
+		TEST(the_records_of_another_node_come_with_its_journal),
 		TEST(a_journal_that_is_not_persistent_is_named),
 		TEST(causes_obstacles_and_unread_journals_fit_the_schema),
 		TEST(a_fencing_from_before_the_boot_is_no_new_incident),

@@ -61,9 +61,7 @@ static void read_series(struct timeline *t, const struct series *s, const char *
 {
 	FILE *f;
 
-	free(t->entry);
-	free(t->incident);
-	*t = (struct timeline){ .count = 0 };
+	timeline_clear(t);
 	node_names_read(t, s->config);
 	make_other(text_make("grep '^[^ ]* %s ' " SERIES "%s.journal", hosts, s->name));
 	f = fopen(other, "re");
@@ -76,7 +74,6 @@ static void read_series(struct timeline *t, const struct series *s, const char *
 /* Is a claim from fewer journals true of this incident? They may know less, but nothing else. */
 static bool agrees(const struct timeline_incident *part, const struct timeline_incident *whole)
 {
-	const struct timeline_away *a = &part->away, *b = &whole->away;
 	const char *code = part->cause.group->code;
 
 	if (part->begin_ms + TIMELINE_SKEW_MS < whole->begin_ms || part->begin_ms > whole->end_ms)
@@ -84,30 +81,8 @@ static bool agrees(const struct timeline_incident *part, const struct timeline_i
 	if (part->node_id != whole->node_id && part->cause.others == 0)
 		return false;
 	/* A fencing resets a node too, and a node that is down is not seen. */
-	if (!part->cause.group->symptom && strcmp(code, whole->cause.group->code) != 0 &&
-	    strcmp(code, "went-down") != 0 && (strcmp(code, "never-seen") != 0 || !whole->before))
-		return false;
-	if (a->state == AWAY_UNKNOWN || a->state != b->state)
-		return a->state == AWAY_UNKNOWN;
-	/* Without the line about the stop, the time counts from the beginning of a shutdown. */
-	if (strcmp(code, "shut-down") != 0 && a->from_ms + 1000 < b->from_ms)
-		return false;
-	return a->to_ms <= b->to_ms + 1000 && a->to_ms + 1000 >= b->to_ms &&
-	       (a->at_least || a->from_ms <= b->from_ms + 1000);
-}
-
-/* The third node may have started the services, and stopped them again. */
-static void one_journal_of_three_gives_no_time_away(void **)
-{
-	static struct timeline t;
-	const struct series three = { "three", SERIES "../corosync.conf", 3 };
-
-	for (unsigned int n = 1; n <= three.nodes; n++) {
-		read_series(&t, &three, text_make("node%u", n));
-		assert_int_not_equal(t.incident_count, 0);
-		for (size_t i = 0; i < t.incident_count; i++)
-			assert_int_equal(t.incident[i].away.state, AWAY_UNKNOWN);
-	}
+	return part->cause.group->symptom || strcmp(code, whole->cause.group->code) == 0 ||
+	       strcmp(code, "went-down") == 0 || (strcmp(code, "never-seen") == 0 && whole->before);
 }
 
 static void no_single_journal_gives_a_false_answer(void **)
@@ -133,73 +108,21 @@ static void no_single_journal_gives_a_false_answer(void **)
 	}
 }
 
-/* A client that committed ten times a second had a gap of 13.6 s. The witness was at rest. */
-static void timeline_shows_where_the_time_went(void **)
-{
-	assert_int_equal(call(timeline_main, "timeline", "-c", PAIR, "2", SERIES "postgres.journal",
-			      nullptr),
-			 0);
-	expect("away: pg, vip, about 13.3 s\n"
-	       "      2.2 s  Corosync waits for node1 (token 1000)\n"
-	       "      0.0 s  the vote\n"
-	       "      0.3 s  until the fencing is requested\n"
-	       "      0.1 s  fencing\n"
-	       "     10.7 s  Pacemaker promotes pg (2.2 s in its agent), starts vip (0.5 s in its "
-	       "agent)\n");
-	expect("this is incident 2 of");
-}
-
-/* The power was cut 4 s after the shutdown had begun, while the service was still stopping. */
-static void corosync_waits_only_from_the_silence_on(void **)
-{
-	assert_int_equal(call(timeline_main, "timeline", "-c", PAIR, "4",
-			      SERIES "maintenance.journal", nullptr),
-			 0);
-	expect("      3.7 s  until node2 falls silent\n"
-	       "      6.6 s  Corosync waits for node2 (token 3000)\n");
-}
-
-/* qarbd's record of the vote can be older than Corosync's line about the ring. */
-static void the_vote_is_not_charged_with_the_wait_of_corosync(void **)
-{
-	make_other("awk '/vote-yes/ { $1 = sprintf(\"%.3f\", $1 - 0.1) } 1' " SERIES
-		   "maintenance.journal");
-	assert_int_equal(call(timeline_main, "timeline", "-c", PAIR, "5", other, nullptr), 0);
-	expect("      6.6 s  Corosync waits for node2 (token 3000)\n"
-	       "      0.0 s  the vote\n");
-}
-
-/* The service ran until it was stopped. Which node logs the split first must not matter. */
-static void an_unclear_split_blames_no_node_for_the_time(void **)
-{
-	for (unsigned int n = 1; n <= 2; n++) {
-		make_other(text_make(
-			"awk '$2 == \"node%u\" { $1 = sprintf(\"%%.6f\", $1 - 0.002) } 1' " SERIES
-			"maintenance.journal",
-			n));
-		assert_int_equal(call(timeline_main, "timeline", "-c", PAIR, "7", other, nullptr),
-				 0);
-		expect("away: app, about 4.6 s\n");
-		expect("until the other side is back\n");
-	}
-}
-
 /* node1 lost power at 13:42:26.9, and node2, which served, at 13:42:29.8. */
 static void a_node_is_not_lost_before_its_last_line(void **)
 {
 	assert_int_equal(call(history_main, "history", "-c", SERIES "../corosync.conf",
 			      SERIES "two-of-three.journal", nullptr),
 			 0);
-	expect("\n1  2027-01-05 13:42:29  node2  died, hung or was cut off                  8.2 s\n"
-	       "2  2027-01-05 13:42:26  node1  ");
+	expect("\n1  2027-01-05 13:42:29  node2  died, hung or was cut off ");
+	expect("\n2  2027-01-05 13:42:26  node1  ");
 }
 
-static void a_service_that_is_not_back_has_no_time(void **)
+static void a_fencing_that_has_failed_is_named(void **)
 {
 	make_other("awk '$1 < 1799151775' " SERIES "pair.journal");
 	assert_int_equal(call(history_main, "history", "-c", PAIR, other, nullptr), 0);
-	expect("1  2027-01-05 12:22:40  node1  died, hung or was cut off; fencing failed  not back "
-	       "yet\n");
+	expect("1  2027-01-05 12:22:40  node1  died, hung or was cut off; fencing failed  ");
 }
 
 static void an_incident_is_chosen_by_its_number_or_by_a_time(void **)
@@ -333,13 +256,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		MACHINE_TEST(each_series_gives_its_history),
 		MACHINE_TEST(no_single_journal_gives_a_false_answer),
-		MACHINE_TEST(one_journal_of_three_gives_no_time_away),
-		MACHINE_TEST(timeline_shows_where_the_time_went),
-		MACHINE_TEST(corosync_waits_only_from_the_silence_on),
-		MACHINE_TEST(the_vote_is_not_charged_with_the_wait_of_corosync),
-		MACHINE_TEST(an_unclear_split_blames_no_node_for_the_time),
 		MACHINE_TEST(a_node_is_not_lost_before_its_last_line),
-		MACHINE_TEST(a_service_that_is_not_back_has_no_time),
+		MACHINE_TEST(a_fencing_that_has_failed_is_named),
 		MACHINE_TEST(an_incident_is_chosen_by_its_number_or_by_a_time),
 		MACHINE_TEST(both_answers_fit_on_a_screen),
 		MACHINE_TEST(each_usual_form_of_a_log_gives_the_same_answer),
