@@ -20,6 +20,7 @@ void status_emit_nodes(struct emit *e, const char *key, const struct members *no
 void status_emit_times(struct emit *e, const struct policy *p);
 /* The metrics that are printed even if the daemon does not run. */
 void status_prometheus_up(bool up);
+void outage_metrics_print(const char *cluster);
 void status_prometheus_problem(const struct health *h);
 void status_prometheus(const struct health *h);
 

@@ -125,6 +125,7 @@ void status_prometheus_problem(const struct health *h)
 	for (uint32_t i = 0; i < h->down_count; i++)
 		METRICS_SAMPLE("service_down", "1", "cluster", cluster_name(h), "service",
 			       h->down[i]);
+	outage_metrics_print(cluster_name(h));
 }
 
 void status_prometheus_up(bool up)

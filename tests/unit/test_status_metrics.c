@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl status --output-as=prometheus` for real states. */
 #include "fixture_status.h"
+#include "client/outagefile.h"
 #include "qarbctl/status/text.h"
 
 /* name{label="value",...} number: every line, and every name is described once before it is used.
@@ -18,7 +19,8 @@ static void a_line_of_prometheus(const char *line, char *last, size_t size)
 		return;
 	}
 	if (strncmp(line, "# TYPE ", 7) == 0) {
-		assert_int_equal(sscanf(line, "# TYPE %63[a-z_] gaug%c", name, &rest), 2);
+		assert_int_equal(sscanf(line, "# TYPE %63[a-z_] %c", name, &rest), 2);
+		assert_int_equal(rest, strstr(name, "_total") != nullptr ? 'c' : 'g');
 		assert_string_equal(name, last);
 		return;
 	}
@@ -32,6 +34,42 @@ static void a_line_of_prometheus(const char *line, char *last, size_t size)
 	}
 	if (sscanf(line + at, " %lf%c", &value, &rest) != 1)
 		fail_msg("no number: %s", line);
+}
+
+#define WRITER " node=n1 unix_ms=1"
+#define BACK(service, host, kind)                                                                  \
+	"outage-back service=" service " from=n2 host=" host " kind=" kind                         \
+	" least_ms=500 most_ms=2250 after=0x1 run=0x2 call=1" WRITER " format=1\n"
+
+static void only_the_node_on_which_a_service_resumes_counts_its_outage(void **)
+{
+	static const char *const lines[] = {
+		"outage-head file=1 watching=1" WRITER " boot=0x1 now_ms=1 format=1\n",
+		"outage-total service=app planned=0,0,0 failure=2,100,7000 unknown=0,0,0" WRITER
+		" format=1\n",
+		BACK("app", "n1", "node-lost"),
+		BACK("app", "n2", "node-lost"),
+		BACK("app", "n1", "unmanaged"),
+		BACK("a\"b", "n1", "standby"),
+	};
+	struct lab *l = lab_new(2);
+	char path[BLKDEV_PATH_SIZE];
+	const char *text = "";
+
+	for (size_t i = 0; i < ARRAY_SIZE(lines); i++)
+		text = text_make("%s%s", text, lines[i]);
+	assert_true(fixture_file("outages", 0, path) && fixture_put(path, text, strlen(text), 0));
+	outagefile_path = text_make("%s", path);
+	ring_of_all(l, 5);
+	ask(l, 0, IPC_STATUS);
+	assert_int_equal(call(show, "show", "prometheus", nullptr), 0);
+	assert_printed("service=\"app\",class=\"failure\"} 3\n");
+	assert_printed("service=\"app\",class=\"unknown\"} 0\n");
+	assert_printed("service=\"app\",class=\"failure\",bound=\"least\"} 0.600\n");
+	assert_printed("service=\"app\",class=\"failure\",bound=\"most\"} 9.250\n");
+	assert_printed("service=\"a\\\"b\",class=\"planned\"} 1\n");
+	assert_int_equal(unlink(path), 0);
+	free(l);
 }
 
 static void prometheus_gets_numbers_with_their_names(void **)
@@ -133,6 +171,7 @@ static void every_released_metric_is_still_there(void **)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(only_the_node_on_which_a_service_resumes_counts_its_outage),
 		cmocka_unit_test(prometheus_gets_numbers_with_their_names),
 		cmocka_unit_test(an_arbiter_that_was_lost_is_not_usable),
 		cmocka_unit_test(every_released_metric_is_still_there),
