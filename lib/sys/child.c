@@ -26,6 +26,8 @@ struct child {
 	int fd; /* the child's output; -1 after its end */
 	FILE *text;
 	size_t remaining; /* how many more bytes of output may be stored */
+	bool has_enough;
+	bool ending;	  /* it has got a signal */
 	uint64_t note_ms; /* when slow_note is due; 0: never, or it was printed */
 };
 
@@ -111,10 +113,12 @@ pid_t child_start(const char *const argv[], const struct child_options *o, int *
 static bool child_read(struct child *c)
 {
 	char data[16384];
-	ssize_t n = c->fd >= 0 ? read(c->fd, data, sizeof(data)) : 0;
+	ssize_t n = c->fd >= 0 ? read(c->fd, data, sizeof(data) - 1) : 0;
 
 	if (n > 0) {
 		c->remaining -= fwrite(data, 1, (size_t)min_u64((size_t)n, c->remaining), c->text);
+		data[n] = 0;
+		c->has_enough |= c->o->has_enough != nullptr && c->o->has_enough(data);
 	} else if (c->fd >= 0 && (n == 0 || errno != EAGAIN)) {
 		(void)close(c->fd);
 		c->fd = -1;
@@ -139,7 +143,7 @@ static bool child_wait(struct child *c, uint64_t end_ms, bool interruptible, int
 
 		if (interruptible && *c->o->interrupt != 0)
 			end_ms = min_u64(end_ms, clock_now_ms() + c->o->grace_ms);
-		if (clock_now_ms() >= end_ms)
+		if (clock_now_ms() >= end_ms || (c->has_enough && !c->ending))
 			return false;
 		child_note_if_due(c);
 		(void)poll(&p, 1, c->fd >= 0 ? CHILD_POLL_MS : 2);
@@ -164,6 +168,8 @@ static int child_finish(struct child *c)
 	if (child_wait(c, clock_now_ms() + c->o->timeout_ms, has_group, &status))
 		return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
 	code = has_group && *c->o->interrupt != 0 ? CHILD_INTERRUPTED : CHILD_TIMED_OUT;
+	code = c->has_enough ? 0 : code;
+	c->ending = true;
 	for (int i = 0; i < 2; i++) {
 		(void)kill(has_group ? -c->pid : c->pid, i == 0 ? SIGTERM : SIGKILL);
 		if (child_wait(c, clock_now_ms() + CHILD_TERM_MS, false, &status))

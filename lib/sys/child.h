@@ -22,6 +22,9 @@ struct child_options {
 	bool drop_stderr;
 	int error_fd;	   /* if not 0, standard error goes there */
 	size_t output_max; /* the rest of the output is discarded; 0: no limit */
+	/* If set, it sees each part of the output. Once it says yes, the child is ended, and that
+	 * counts as the exit status 0. */
+	bool (*has_enough)(const char *part);
 	uint32_t timeout_ms;
 	/* If set, a line for standard error, in case the child still runs after CHILD_NOTE_MS. */
 	const char *slow_note;

@@ -147,7 +147,10 @@ static void cause_blame_power(struct timeline_incident *i, bool fenced)
 {
 	i->cause.detail = i->cause.line;
 	i->cause.line = i->boot;
-	i->cause.group = phrase_with_code(fenced ? "journal-ends" : "went-down");
+	if (fenced && i->boot->fact == FACT_BOOT)
+		i->cause.group = phrase_with_code("journal-ends");
+	else
+		i->cause.group = phrase_group(i->boot->phrase);
 }
 
 /* The node has booted since its last event, and other nodes left the ring together with it. */
@@ -161,7 +164,12 @@ static void cause_of_loss(const struct timeline *t, struct timeline_incident *i)
 {
 	const struct timeline_entry *line = cause_of_silence(t, i->node_id, i->loss);
 	uint64_t silence_ms = cause_silence_ms(i->loss);
+	const struct timeline_entry *late = cause_best(t, i->node_id, USE_LATE, i->loss->at_ms,
+						       min_u64(i->end_ms,
+							       i->loss->at_ms + TIMELINE_PAUSE_MS));
 
+	if (late != nullptr)
+		line = cause_better(line, late);
 	i->cause = cause_from(t, i->node_id,
 			      line != nullptr ? line : cause_find_symptom(t, i->loss));
 	if (silence_ms != 0)
@@ -238,8 +246,7 @@ static bool cause_is_fencing(const struct timeline_incident *i)
 {
 	const struct timeline_entry *token = i->loss != nullptr ? i->loss->token : nullptr;
 
-	if (i->first->fact == FACT_RING || i->first->fact == FACT_END ||
-	    i->first->fact == FACT_BOOT)
+	if (i->first->fact == FACT_RING || i->first->fact == FACT_END || i->first == i->boot)
 		return false;
 	return token == nullptr || token > i->first;
 }

@@ -33,7 +33,7 @@ void *timeline_grow(void *array, size_t count, size_t size)
 
 void timeline_clear(struct timeline *t)
 {
-	void *arrays[] = { t->entry, t->incident, t->record, t->life, t->outage, t->row };
+	void *arrays[] = { t->entry, t->incident, t->record, t->life, t->outage, t->row, t->shift };
 
 	for (size_t i = 0; i < ARRAY_SIZE(arrays); i++)
 		free(arrays[i]);
@@ -259,6 +259,9 @@ void events_settle(struct timeline *t)
 	if (t->count == 0)
 		return;
 	qsort(t->entry, t->count, sizeof(*t->entry), merge_compare);
+	clocks_align(t);
+	if (t->shift_count != 0)
+		qsort(t->entry, t->count, sizeof(*t->entry), merge_compare);
 	merge_drop_repetitions(t);
 	for (struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++) {
 		if (e->phrase != nullptr || (e->fact != FACT_RING && e->fact != FACT_FENCED))

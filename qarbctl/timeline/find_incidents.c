@@ -166,23 +166,6 @@ static void cut_on_vote(struct cut *c, const struct timeline_entry *e)
 		cut_return(n, e);
 }
 
-static void cut_on_start(struct cut *c, const struct timeline_entry *e)
-{
-	cut_node(c, e->node_id)->state = CUT_DOWN;
-	cut_node(c, e->node_id)->restarted = true;
-}
-
-static void cut_on_end(struct cut *c, const struct timeline_entry *e)
-{
-	struct cut_node *n = cut_node(c, e->node_id);
-	struct timeline_incident *i = n->id != 0 && n->state != CUT_DOWN ? cut_leave(c, n, e)
-									 : nullptr;
-
-	if (i != nullptr && i->exit == nullptr && i->boot == nullptr)
-		i->exit = e;
-	n->state = CUT_DOWN;
-}
-
 static void cut_on_boot(struct cut *c, const struct timeline_entry *e)
 {
 	struct cut_node *n = cut_node(c, e->node_id);
@@ -193,6 +176,40 @@ static void cut_on_boot(struct cut *c, const struct timeline_entry *e)
 		i->boot = e;
 		i->last_line = n->last_line;
 	}
+	n->state = CUT_DOWN;
+}
+
+/* A second Corosync logs its start too, but forms no ring. */
+static bool cut_start_succeeds(const struct timeline *t, const struct timeline_entry *start)
+{
+	for (const struct timeline_entry *e = start;
+	     e < TIMELINE_END(t) && cut_follows(e, start, TIMELINE_REACTION_MS); e++)
+		if (e->fact == FACT_RING && e->node_id == start->node_id)
+			return (e->joined & node_names_bit(t, e->node_id)) != 0;
+	return false;
+}
+
+/* corosync.log has no boots. There, a start without an end is the only sign of a power cut. */
+static void cut_on_start(struct cut *c, const struct timeline_entry *e)
+{
+	struct cut_node *n = cut_node(c, e->node_id);
+
+	if (n->id != 0 && n->state == CUT_UP && !n->absent &&
+	    c->t->node[n - c->node].logs_ms < e->at_ms && cut_start_succeeds(c->t, e))
+		cut_on_boot(c, e);
+	n->state = CUT_DOWN;
+	n->restarted = true;
+	n->last_line = e;
+}
+
+static void cut_on_end(struct cut *c, const struct timeline_entry *e)
+{
+	struct cut_node *n = cut_node(c, e->node_id);
+	struct timeline_incident *i = n->id != 0 && n->state != CUT_DOWN ? cut_leave(c, n, e)
+									 : nullptr;
+
+	if (i != nullptr && i->exit == nullptr && i->boot == nullptr)
+		i->exit = e;
 	n->state = CUT_DOWN;
 }
 
@@ -379,7 +396,7 @@ static void cut_note_life(struct cut *c, const struct timeline_entry *e)
 {
 	struct cut_node *n = cut_node(c, e->node_id);
 
-	if (e->fact == FACT_BOOT || e->fact == FACT_JOURNAL ||
+	if (e->fact == FACT_BOOT || e->fact == FACT_JOURNAL || e->fact == FACT_START ||
 	    (e->phrase == nullptr && e->kind == TIMELINE_FENCING))
 		return;
 	n->last_line = e;

@@ -46,8 +46,9 @@ enum phrase_use {
 	USE_PAUSE = 1 << 8,    /* it is logged at the end of the %m ms that it is about */
 	USE_REPEATS = 1 << 9,  /* it is logged for each packet, so most are dropped */
 	USE_RETRIES = 1 << 10, /* the program that asks for this fencing repeats it */
-	USE_HIDDEN = 1 << 11,  /* the table of events leaves it out */
-	USE_TRACED = 1 << 12,  /* the same, but only for times that a flight recorder covers */
+	USE_LATE = 1 << 11,    /* it explains a loss also if it is logged after the ring */
+	USE_HIDDEN = 1 << 12,  /* the table of events leaves it out */
+	USE_TRACED = 1 << 13,  /* the same, but only for times that a flight recorder covers */
 };
 
 /* A row of phrases.def: the head of a group, or a line. */

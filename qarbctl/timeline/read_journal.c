@@ -2,7 +2,6 @@
 /* Reads the journal of this node and, by ssh, the records and journals of the others. Each has its
  * own process, so a node that hangs does not use up the time of the others. */
 #include <errno.h>
-#include <inttypes.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,6 +18,10 @@
 enum {
 	JOURNAL_SIZE_MAX = 128 << 20,
 	JOURNAL_WORDS_MAX = 64,
+	/* So many lines in a row must be too old before the reading ends. Fewer may come from a
+	 * boot whose clock was behind. They also show whether Corosync ran on a node that is quiet.
+	 */
+	JOURNAL_OLD_LINES = 1000,
 	/* If ssh fails within this time, it has not waited for a node that is off. */
 	JOURNAL_AT_ONCE_MS = 500,
 };
@@ -64,8 +67,9 @@ struct journal_reader {
 
 /* Without --boot, journalctl also reads the earlier boots. Without --all, it hides a message that
  * has a byte which is not UTF-8. With --reverse, a journal that is cut short has the newest lines.
+ * --since would stop at the first older line, also at one that a wrong clock has made.
  * returns: the command line, with blanks between words that need no quotes. */
-static char *journal_command(uint64_t from_ms)
+static char *journal_command(void)
 {
 	const char *programs = "";
 
@@ -81,14 +85,33 @@ static char *journal_command(uint64_t from_ms)
 			programs = text_make("%s%s", programs, match);
 	}
 	return text_make("journalctl --quiet --all --no-pager --reverse --output=short-unix "
-			 "--since=@%" PRIu64 " %s_UID=0 + %s%s + %s",
-			 from_ms / 1000, programs, programs, journal_units, journal_system);
+			 "%s_UID=0 + %s%s + %s",
+			 programs, programs, journal_units, journal_system);
+}
+
+/* Each reader has its own process, and so its own copy of these. */
+static uint64_t journal_from_s;
+static size_t journal_old_lines;
+
+/* A line whose time is cut between two parts of the output does not count. */
+static bool journal_has_enough(const char *part)
+{
+	for (const char *line = part; (line = strchr(line, '\n')) != nullptr;) {
+		char *end;
+		uint64_t at_s = strtoull(++line, &end, 10);
+
+		if (*end == '.' && *line != ' ')
+			journal_old_lines = at_s < journal_from_s ? journal_old_lines + 1 : 0;
+	}
+	return journal_old_lines >= JOURNAL_OLD_LINES;
 }
 
 static enum journal_result journal_run(const char *const argv[], uint64_t end_ms, FILE *output)
 {
 	uint64_t now_ms = clock_now_ms();
-	struct child_options o = { .drop_stderr = true, .output_max = JOURNAL_SIZE_MAX };
+	struct child_options o = { .drop_stderr = true,
+				   .output_max = JOURNAL_SIZE_MAX,
+				   .has_enough = journal_has_enough };
 	enum journal_result result = JOURNAL_NOT_RUN;
 	char *text;
 	int code;
@@ -170,65 +193,21 @@ static void journal_start(const struct timeline *t, struct journal_reader *r, ch
 	_exit((int)journal_fetch_by_ssh(t, r, command, end_ms));
 }
 
-/* Wait for a reader, and add its events.  out: oldest_ms, the time of its oldest line, or 0. */
-static int journal_take(struct timeline *t, const struct journal_reader *r, uint64_t *oldest_ms)
+/* Wait for a reader, and add its events. */
+static void journal_finish(struct timeline *t, const struct journal_reader *r)
 {
+	const char *name = r->node_id != 0 ? node_names_one(t, r->node_id) : "this node";
+	uint32_t i = node_names_index(t, r->node_id);
 	int result = JOURNAL_NOT_RUN;
+	uint64_t oldest_ms;
 	int status;
 
 	if (waitpid(r->pid, &status, 0) == r->pid && WIFEXITED(status) &&
 	    WEXITSTATUS(status) < JOURNAL_RESULT_COUNT)
 		result = WEXITSTATUS(status);
 	rewind(r->output);
-	*oldest_ms = read_log_of_node(t, r->output, r->node_id);
+	oldest_ms = read_log_of_node(t, r->output, r->node_id);
 	(void)fclose(r->output);
-	return result;
-}
-
-/* Is there a boot, and no earlier sign of whether Corosync ran?  in: first, of a reader's events.
- */
-static bool journal_begins_with_boot(const struct timeline *t, size_t first)
-{
-	for (size_t i = t->count; i-- > first;) {
-		if (t->entry[i].fact == FACT_BOOT)
-			return true;
-		if (t->entry[i].kind != TIMELINE_DAEMON)
-			break;
-	}
-	return false;
-}
-
-/* A node that is not the DC can log nothing for months. Its boot is an incident if Corosync ran
- * until then, and systemd's last line before from_ms shows that. Any other line is dropped, because
- * it would open an incident whose other lines were not read. */
-static void journal_read_earlier(struct timeline *t, struct journal_reader *r, uint64_t from_ms,
-				 uint64_t end_ms)
-{
-	size_t first = t->count;
-	uint64_t oldest_ms;
-
-	journal_start(t, r,
-		      text_make("journalctl --quiet --all --no-pager --reverse --lines=1 "
-				"--output=short-unix --until=@%" PRIu64
-				" _PID=1 UNIT=corosync.service UNIT=sysinit.target",
-				from_ms / 1000),
-		      end_ms);
-	(void)journal_take(t, r, &oldest_ms);
-	if (t->count != first + 1 || t->entry[first].kind != TIMELINE_RING)
-		t->count = first;
-}
-
-static void journal_finish(struct timeline *t, struct journal_reader *r, uint64_t from_ms,
-			   uint64_t end_ms)
-{
-	const char *name = r->node_id != 0 ? node_names_one(t, r->node_id) : "this node";
-	uint32_t i = node_names_index(t, r->node_id);
-	size_t first = t->count;
-	uint64_t oldest_ms;
-	int result = journal_take(t, r, &oldest_ms);
-
-	if (result == JOURNAL_READ && journal_begins_with_boot(t, first))
-		journal_read_earlier(t, r, from_ms, end_ms);
 	if (result == JOURNAL_READ && i < NODES_MAX)
 		t->node[i].read = true;
 	if (result != JOURNAL_READ && oldest_ms == 0)
@@ -256,9 +235,10 @@ static void journal_miss_records(struct timeline *t, const struct journal_reader
 void read_journal(struct timeline *t, uint64_t from_ms, uint64_t end_ms)
 {
 	struct journal_reader reader[NODES_MAX + 1] = { { .node_id = t->own_id } };
-	char *command = journal_command(from_ms);
+	char *command = journal_command();
 	size_t count = 1;
 
+	journal_from_s = from_ms / 1000;
 	for (uint32_t i = 0; i < t->names.nodes.count && t->all_nodes; i++)
 		if (t->node[i].id != t->own_id)
 			reader[count++] = (struct journal_reader){ .node_id = t->node[i].id,
@@ -269,7 +249,7 @@ void read_journal(struct timeline *t, uint64_t from_ms, uint64_t end_ms)
 	for (size_t i = 0; i < count; i++)
 		journal_start(t, &reader[i], command, end_ms);
 	for (size_t i = 0; i < count; i++)
-		journal_finish(t, &reader[i], from_ms, end_ms);
+		journal_finish(t, &reader[i]);
 	for (size_t i = 1; i < count; i++)
 		journal_miss_records(t, &reader[i]);
 }

@@ -67,6 +67,7 @@ struct log_source {
 	size_t first;	  /* the first entry from this source */
 	char host[NAME_SIZE];
 	uint32_t host_id; /* of that host, which logged the last line */
+	bool understood;  /* a line comes from the cluster */
 };
 
 /* ---- the parts of a line ---- */
@@ -266,6 +267,13 @@ static const char *log_keep(const char *text)
 	return copy;
 }
 
+static bool log_is_daemon(const char *program)
+{
+	return strcmp(program, "corosync") == 0 || strcmp(program, "qarbd") == 0 ||
+	       strcmp(program, "qarb-fence-bridge") == 0 || strcmp(program, "pacemakerd") == 0 ||
+	       strncmp(program, "pacemaker-", strlen("pacemaker-")) == 0;
+}
+
 static void log_add_entry(struct log_source *s, const struct log_line *line)
 {
 	struct phrase_values values;
@@ -273,6 +281,9 @@ static void log_add_entry(struct log_source *s, const struct log_line *line)
 	uint32_t node_id = log_node(s, line->host);
 	struct timeline_entry *e;
 
+	s->understood |= log_is_daemon(line->program) ||
+			 (phrase != nullptr &&
+			  (phrase->use & (WHY_SILENT | WHY_STOPPED | WHY_IDLE)) != 0);
 	if (phrase == nullptr && strcmp(line->program, "qarb-fence-bridge") == 0)
 		(void)records_add(s->t, line->message, true);
 	if (phrase == nullptr)
@@ -301,7 +312,7 @@ static struct log_source log_begin(struct timeline *t, uint32_t node_id)
 	return (struct log_source){ .t = t, .node_id = node_id, .first = t->count };
 }
 
-/* If the newest line comes first, the lines of one millisecond must be turned around, too. */
+/* If the newest line comes first, the lines are turned around. */
 static void log_finish(const struct log_source *s)
 {
 	struct timeline_entry *entry = s->t->entry;
@@ -310,8 +321,32 @@ static void log_finish(const struct log_source *s)
 	for (size_t i = s->first + 1; i < s->t->count; i++)
 		if (entry[i].at_ms != entry[i - 1].at_ms)
 			trend += entry[i].at_ms > entry[i - 1].at_ms ? 1 : -1;
-	for (size_t i = s->first; i < s->t->count && trend < 0; i++)
-		entry[i].order = s->first + (s->t->count - 1 - i);
+	for (size_t i = s->first, k = s->t->count; i + 1 < k && trend < 0; i++, k--) {
+		const struct timeline_entry newer = entry[i];
+
+		entry[i] = entry[k - 1];
+		entry[k - 1] = newer;
+		entry[i].order = i;
+		entry[k - 1].order = k - 1;
+	}
+	clocks_keep_order(s->t, s->first);
+}
+
+/* A fencing between two strangers cannot be listed, and "no incident" would then be false. A node
+ * may also fence a remote node.  returns: nullptr, or the problem. */
+static const char *log_find_dropped_fencing(const struct log_source *s)
+{
+	for (size_t i = s->first; i < s->t->count; i++) {
+		const struct timeline_entry *e = &s->t->entry[i];
+
+		if ((e->fact == FACT_FENCED || e->fact == FACT_REQUEST) && e->about == 0 &&
+		    e->node_id == 0)
+			return text_make(
+				"%s has logged a fencing, but is no node of corosync.conf: "
+				"give its cluster's file with --config",
+				e->host);
+	}
+	return nullptr;
 }
 
 /* Lines of a host that is no node cannot explain anything, so the user must hear of them. */
@@ -346,48 +381,74 @@ static const char *log_find_magic(const char *text)
 	return nullptr;
 }
 
+/* What the lines of a given file have shown about its form. */
+struct log_census {
+	size_t good, hostless;
+	size_t bad, first_bad; /* lines without a time */
+};
+
+static const char *log_judge(const struct log_source *s, const struct log_census *c)
+{
+	if (c->good == 0 && c->bad != 0)
+		return text_make("line %zu: must begin with a time, such as \"Jan 05 10:16:18\", "
+				 "2027-01-05T10:16:18+01:00 or 1799144178.5",
+				 c->first_bad);
+	if (c->hostless > c->good / 2)
+		return "its lines name no host: run journalctl without --no-hostname";
+	if (c->good != 0 && !s->understood)
+		return "no line is from Corosync, Pacemaker or qarb: each must have the form "
+		       "TIME HOST PROGRAM: TEXT";
+	return log_find_dropped_fencing(s);
+}
+
 const char *read_log(struct timeline *t, FILE *f, const char *path)
 {
 	static const char bom[] = "\xef\xbb\xbf";
 	struct log_source s = log_begin(t, 0);
-	size_t capacity = 0, number = 0, good = 0, bad = 0, first_bad = 0, hostless = 0;
+	struct log_census c = {};
+	size_t capacity = 0, number = 0;
+	uint64_t size = 0;
 	const char *problem = nullptr;
 	char *text = nullptr;
 
-	while (problem == nullptr && getline(&text, &capacity, f) > 0) {
+	for (ssize_t n; problem == nullptr && (n = getline(&text, &capacity, f)) > 0;) {
 		char *start = text + (strncmp(text, bom, strlen(bom)) == 0 ? strlen(bom) : 0);
 		struct log_line line = { .seconds = 0 };
 
-		if (++number == 1)
-			problem = log_find_magic(text);
+		size += (uint64_t)n;
+		problem = ++number == 1 ? log_find_magic(text) : read_log_check_size(size);
 		if (records_add(t, start, false)) {
-			good++;
+			c.good++;
+			s.understood = true;
 		} else if (log_parse(start, &line)) {
-			good++;
-			hostless += strchr(line.host, '[') != nullptr ? 1 : 0;
+			c.good++;
+			c.hostless += strchr(line.host, '[') != nullptr ? 1 : 0;
 			log_add_entry(&s, &line);
-		} else if (!log_is_remark(start) && bad++ == 0) {
-			first_bad = number;
+		} else if (!log_is_remark(start) && c.bad++ == 0) {
+			c.first_bad = number;
 		}
 	}
 	free(text);
+	problem = problem != nullptr ? problem : log_judge(&s, &c);
 	if (problem != nullptr)
 		return problem;
-	if (good == 0 && bad == 0)
-		return "has no lines of a log";
-	if (good == 0)
-		return text_make("line %zu: must begin with a time, such as \"Jan 05 10:16:18\", "
-				 "2027-01-05T10:16:18+01:00 or 1799144178.5",
-				 first_bad);
-	if (hostless > good / 2)
-		return "its lines name no host: run journalctl without --no-hostname";
-	if (bad != 0)
+	/* The first line can be a shell's prompt. */
+	if (c.bad > (c.first_bad == 1 ? 1 : 0))
 		command_warn("%s: line %zu begins with no time; all %zu such lines are left out; "
 			     "were long lines wrapped?",
-			     path, first_bad, bad);
+			     path, c.first_bad, c.bad);
+	t->understood |= s.understood;
 	log_finish(&s);
 	log_name_strangers(&s, path);
 	return nullptr;
+}
+
+const char *read_log_check_size(uint64_t bytes)
+{
+	if (bytes <= (uint64_t)TIMELINE_FILE_MIB << 20)
+		return nullptr;
+	return text_make("must not have more than %d MiB: give only the days that matter",
+			 TIMELINE_FILE_MIB);
 }
 
 uint64_t read_log_of_node(struct timeline *t, FILE *f, uint32_t node_id)

@@ -191,12 +191,11 @@ static uint32_t chain_doubt(const struct chain *c, const struct outage_line *l)
 static void chain_take_times(const struct chain *c, struct timeline_outage *to,
 			     const struct outage_line *l)
 {
-	to->end_ms = l->at.unix_ms;
+	to->end_ms = clocks_correct(c->t, node_names_find_name(c->t, l->node), l->at.unix_ms);
 	to->begin_ms = timeline_earlier(to->end_ms, l->outage.most_ms);
 	to->o.most_ms = l->outage.most_ms;
 	to->o.unbounded = l->outage.unbounded;
 	to->o.by_day = l->outage.by_day;
-	(void)c;
 }
 
 static struct timeline_outage *chain_add(const struct chain *c, const struct outage_line *l,

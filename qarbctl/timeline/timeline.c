@@ -7,6 +7,7 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/number.h"
@@ -27,7 +28,8 @@
 	"      --all-nodes       read the other nodes also with FILE or --config, and give a\n"    \
 	"                        slow one more than 2 s to connect\n"                              \
 	"      --ssh-user=NAME   log in there as this user, and use sudo\n"                        \
-	"  -c, --config=FILE     take node names from FILE (default " CTL_CONFIG ")\n"             \
+	"  -c, --config=FILE     take node names from FILE (default " CTL_CONFIG "),\n"            \
+	"                        and read only the given files, if there are any\n"                \
 	"  -o, --output-as=FORM  text (default), xml or json\n"
 
 static const char history_help[] =
@@ -53,16 +55,33 @@ enum { TIMELINE_WEEK_MS = 7 * 86400 * 1000 };
 
 /* ---- input ---- */
 
-/* A trace begins with a small letter or with a comment, a log with a time, and records with "o". */
+/* The file may be a pipe, so its first bytes are put back. Each C library takes eight. */
+static bool timeline_is_trace(FILE *f)
+{
+	static const char *const beginnings[] = { "# day_ms", "begin fo", "snapshot" };
+	char first[9] = "";
+
+	for (size_t n = fread(first, 1, sizeof(first) - 1, f); n > 0; n--)
+		(void)ungetc((unsigned char)first[n - 1], f);
+	for (size_t i = 0; i < ARRAY_SIZE(beginnings); i++)
+		if (strcmp(first, beginnings[i]) == 0)
+			return true;
+	return false;
+}
+
 static void timeline_read_given(struct timeline *t, FILE *f, const char *path)
 {
-	int first = ungetc(getc(f), f);
-	const char *problem = nullptr;
+	struct stat s = {};
+	const char *problem;
 
-	if (first == '#' || (first >= 'a' && first <= 'z' && first != OUTAGEWIRE_MAGIC[0]))
+	(void)fstat(fileno(f), &s);
+	problem = read_log_check_size((uint64_t)s.st_size);
+	if (problem == nullptr && timeline_is_trace(f)) {
 		read_trace(t, f, path);
-	else
+		t->understood = true;
+	} else if (problem == nullptr) {
 		problem = read_log(t, f, path);
+	}
 	if (problem != nullptr)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, problem);
 }
@@ -128,28 +147,54 @@ static uint64_t timeline_reach_ms(const struct timeline *t, const struct timelin
 	return from_ms;
 }
 
-static void timeline_read_all(struct timeline *t, struct timeline_question *q, int count,
-			      char **files)
+static void timeline_read_this_node(struct timeline *t)
 {
 	static const struct ipc_request flush = { .type = IPC_TRACE };
 	static struct ipc_response r;
-	uint64_t from_ms;
 
 	/* Ask the daemon to flush the flight recorder. It is not an error if it is not running. */
 	if (ctl_ask_running(&flush, &r) == COMMAND_NOT_PERMITTED)
 		command_exit(COMMAND_NOT_PERMITTED);
 	tracefile_visit(timeline_read, t);
-	t->own_id = timeline_find_own_id(t);
 	timeline_read_records(t, text_make("%s" OUTAGEFILE_OLD, outagefile_path));
 	timeline_read_records(t, outagefile_path);
+}
+
+/* in: only_files, because they may be those of another cluster. */
+static void timeline_read_all(struct timeline *t, struct timeline_question *q, bool only_files,
+			      int count, char **files)
+{
+	uint64_t from_ms;
+
+	if (!only_files)
+		timeline_read_this_node(t);
+	t->own_id = timeline_find_own_id(t);
 	t->reading_given = true;
 	for (int i = 0; i < count; i++)
 		timeline_read(t, files[i]);
+	/* A rotated file can be empty. */
+	if (count != 0 && !t->understood)
+		COMMAND_FAIL(COMMAND_FAILED, "%s: has no lines of a log", files[0]);
 	from_ms = timeline_reach_ms(t, q);
-	read_journal(t, from_ms, clock_now_ms() + TIMELINE_JOURNALS_MS);
+	if (!only_files)
+		read_journal(t, from_ms, clock_now_ms() + TIMELINE_JOURNALS_MS);
 	/* Of the time before, only the flight recorder tells, and it knows no causes. */
 	if (q->since_ms == 0 && count == 0)
 		q->since_ms = from_ms;
+}
+
+/* An excerpt that begins with a start does not show how the last Corosync has ended. */
+static void timeline_doubt_calm(struct timeline *t)
+{
+	for (size_t i = 0; i < t->count; i++) {
+		const struct timeline_entry *e = &t->entry[i];
+		uint32_t n = node_names_index(t, e->node_id);
+
+		if (e->fact == FACT_START && n < NODES_MAX && t->node[n].logs_ms == e->at_ms)
+			events_add_gap(t, node_names_one(t, e->node_id),
+				       text_make("its lines before Corosync's start at %s",
+						 ctl_local_time((time_t)(e->at_ms / 1000))));
+	}
 }
 
 /* ---- the command line ---- */
@@ -272,9 +317,11 @@ static const struct timeline *timeline_prepare(bool history, int argc, char **ar
 	if (all_nodes && t.names.nodes.count == 0)
 		COMMAND_FAIL(COMMAND_FAILED, "--all-nodes: %s must have a nodelist",
 			     config != nullptr ? config : CTL_CONFIG);
-	timeline_read_all(&t, q, argc, argv);
+	timeline_read_all(&t, q, config != nullptr && argc != 0 && !t.all_nodes, argc, argv);
 	find_incidents(&t);
 	rows_make(&t);
+	if (argc != 0 && t.incident_count == 0)
+		timeline_doubt_calm(&t);
 	return &t;
 }
 

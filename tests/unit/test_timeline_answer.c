@@ -127,6 +127,15 @@ static void of_a_journal_that_takes_too_long_the_newest_lines_count(void **)
 			    "its lines before 2025-12-17 19:33:40: no complete answer within 20 s");
 }
 
+static void the_reading_of_a_journal_ends_at_many_lines_that_are_too_old(void **)
+{
+	have_journal("");
+	have_ssh("while :; do echo '1700000000.0 two corosync[7]: old'; done");
+	assert_int_equal(call(history_main, "history", "-c", conf, "--all-nodes", nullptr), 0);
+	expect_not("not read: the journal of two");
+	assert_null(strstr(ssh_calls(), "--since"));
+}
+
 static void a_node_that_is_off_gets_one_short_attempt(void **)
 {
 	static struct timeline t;
@@ -148,7 +157,7 @@ static void each_match_of_the_journal_has_a_trusted_field(void **)
 	have_journal("");
 	have_ssh("");
 	read_journals(&t, TIMELINE_JOURNALS_MS);
-	matches = text_make("%s", strstr(ssh_calls(), "--since="));
+	matches = text_make("%s", strstr(ssh_calls(), "--output="));
 	for (const char *match; (match = strsep(&matches, "+")) != nullptr;)
 		assert_non_null(strstr(match, " _"));
 }
@@ -169,10 +178,10 @@ static void a_node_that_was_silent_all_week_has_a_row_only_if_corosync_ran(void 
 
 	have_journal("");
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
-		have_ssh(text_make("case $* in *--until=*) echo '1763000000.0 two systemd[1]: %s';;"
-				   "*) echo '1766100000.0 two systemd[1]: Reached target "
-				   "sysinit.target - System Initialization.';; esac",
-				   cases[i].last_line));
+		have_ssh(text_make(
+			"echo '1766100000.0 two systemd[1]: Reached target sysinit.target "
+			"- System Initialization.'; echo '1763000000.0 two systemd[1]: %s'",
+			cases[i].last_line));
 		assert_int_equal(call(history_main, "history", "-c", conf, "--all-nodes", nullptr),
 				 0);
 		expect_not("2025-11-");
@@ -199,6 +208,9 @@ static void the_records_of_another_node_come_with_its_journal(void **)
 	put("outages", text_make(records, "one"), path);
 	assert_int_equal(call(history_main, "history", "-c", conf, "--all-nodes", nullptr), 0);
 	expect("not read: the journal of two: its records of outages: ");
+	have_ssh("exit 255");
+	assert_int_equal(call(history_main, "history", "-c", conf, "--all-nodes", nullptr), 0);
+	expect_not("its records of outages");
 }
 
 static void a_journal_that_is_not_persistent_is_named(void **)
@@ -270,10 +282,6 @@ static void without_the_line_of_the_ring_no_shutdown_is_named(void **)
 
 static void without_a_vote_no_side_of_a_split_is_called_lost(void **)
 {
-	char path[BLKDEV_PATH_SIZE];
-
-	put("trace-0.txt",
-	    "# day_ms=1766000000000\nbegin format=1 node=1 incarnation=0x1f start=5000\n", path);
 	put("other",
 	    text_make("%s1766000021.300 two corosync[7]: [TOTEM ] A new membership (2.d) was "
 		      "formed. Members left: 1\n1766000021.301 two corosync[7]: [TOTEM ] Failed "
@@ -312,6 +320,7 @@ int main(void)
 		TEST(all_nodes_tries_the_address_and_uses_sudo),
 		TEST(a_journal_that_cannot_be_read_is_named_and_not_used),
 		TEST(of_a_journal_that_takes_too_long_the_newest_lines_count),
+		TEST(the_reading_of_a_journal_ends_at_many_lines_that_are_too_old),
 		TEST(a_node_that_is_off_gets_one_short_attempt),
 		TEST(each_match_of_the_journal_has_a_trusted_field),
 		TEST(a_node_that_was_silent_all_week_has_a_row_only_if_corosync_ran),

@@ -19,8 +19,7 @@ static int find_cases(void **)
 static int forget_cases(void **)
 {
 	globfree(&cases);
-	free(t.entry);
-	free(t.incident);
+	timeline_clear(&t);
 	return 0;
 }
 
@@ -44,8 +43,7 @@ static void begin(void)
 
 	if (empty.names.nodes.count == 0)
 		node_names_read(&empty, GOLDEN "corosync.conf");
-	free(t.entry);
-	free(t.incident);
+	timeline_clear(&t);
 	t = empty;
 }
 

@@ -239,6 +239,46 @@ static void a_reversed_journal_gives_the_same_history(void **)
 	assert_int_equal(system(text_make("diff " SERIES "pair.history %s", file)), 0);
 }
 
+/* Each program of awk changes the lines of the series with PostgreSQL. `boot` has the time of the
+ * last boot of the line's node. */
+static void no_wrong_clock_invents_or_hides_an_incident(void **)
+{
+	static const char *const programs_of_awk[] = {
+		"$2 == \"node2\" { by = -2 }",
+		"$2 == \"node2\" { by = 3600 }",
+		"$2 == \"node1\" { by = -8 * 86400 }",
+		"$1 < boot + 10 { by = -400 * 86400 }",
+		"$1 < boot + 10 { by = 45 }",
+		"$2 == \"node2\" && $1 > 1799153400 { by = -3600 }",
+	};
+	char file[BLKDEV_PATH_SIZE];
+
+	fixture_path("out", file);
+	for (size_t i = 0; i < ARRAY_SIZE(programs_of_awk); i++) {
+		make_other(text_make(
+			"awk '/System Init|Runtime Jou/ && $1 > at[$2] + 10 { at[$2] = $1 } "
+			"{ by = 0; boot = at[$2] } %s "
+			"{ $1 = sprintf(\"%%.6f\", $1 + by); print }' " SERIES "postgres.journal",
+			programs_of_awk[i]));
+		assert_int_equal(call(history_main, "history", "-c", PAIR, other, nullptr), 0);
+		if (system(text_make("[ \"$(cut -c 24- %s)\" = \"$(cut -c 24- " SERIES
+				     "postgres.history)\" ]",
+				     file)) != 0)
+			fail_msg("%s:\n%s", programs_of_awk[i], out);
+	}
+}
+
+static void files_that_were_joined_in_the_wrong_order_keep_their_times(void **)
+{
+	char file[BLKDEV_PATH_SIZE];
+
+	fixture_path("out", file);
+	make_other("awk '$1 > 1799151800' " SERIES "pair.journal; awk '$1 <= 1799151800' " SERIES
+		   "pair.journal");
+	assert_int_equal(call(history_main, "history", "-c", PAIR, other, nullptr), 0);
+	assert_int_equal(system(text_make("diff " SERIES "pair.history %s", file)), 0);
+}
+
 static void hosts_that_are_no_nodes_and_wrapped_lines_are_named(void **)
 {
 	put("other", "1766000000.0 db2 corosync[7]: [TOTEM ] FAILED TO RECEIVE\nrest of a line\n",
@@ -262,6 +302,8 @@ int main(void)
 		MACHINE_TEST(both_answers_fit_on_a_screen),
 		MACHINE_TEST(each_usual_form_of_a_log_gives_the_same_answer),
 		MACHINE_TEST(a_reversed_journal_gives_the_same_history),
+		MACHINE_TEST(no_wrong_clock_invents_or_hides_an_incident),
+		MACHINE_TEST(files_that_were_joined_in_the_wrong_order_keep_their_times),
 		MACHINE_TEST(hosts_that_are_no_nodes_and_wrapped_lines_are_named),
 	};
 
