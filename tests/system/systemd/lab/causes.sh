@@ -70,7 +70,7 @@ routine=(
 	'\[(QB|WD|QUORUM|VOTEQ) *\]' 'Service engine' 'pmtud|MTU|best link|Configur|[Ii]nitializ|built-in|RLIMIT|crypto_nss.so|Completed service'
 	'(controld|qarbd)\[[0-9]*\]: +(notice|warning): ' 'attrd.*(writer|attributes for|Node|Purged|Connecting|#[a-z]*[-_][a-z]*\[)'
 	'notice: +(Additional|Starting Pacemaker [a-z]|Stopping|Connecting|Purged|Added|Pacemaker .* started|Node .* state)'
-	'bridge.*(connected|not available|this node can|fencing is enabled)'
+	'bridge.*(outage-|connected|not available|this node can|fencing is enabled)'
 	'qarbd.*: (started|running in|lead|fence-bridge|disk-|corosync-|peer-alive|vote-awaits)'
 	'systemd.*: (Start|Stopp|.*Deactivated|.*Consumed)' 'sbd.*(notice|sysrq|_stack_|sbd_mem|realtime|cgroup)'
 )

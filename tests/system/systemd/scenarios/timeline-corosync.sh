@@ -23,7 +23,7 @@ step "timeline says that it cannot read that journal" \
 fenced_and_back
 names token-lost journal-ends
 step "history has the time that the service was away" \
-	on "$lost" sh -c "qarbctl history | grep '^1  .* $lost .* [0-9.]* s$'"
+	on "$lost" sh -c "qarbctl history | grep -m 1 ' fell silent' | grep ' $lost .* [0-9.]* s$'"
 
 step "the fence device is slow" fence_delay 8
 incident paused other survivor

@@ -52,8 +52,8 @@ step "node2 loses power" power_off node2
 step "node1 takes over" within 60 serves node1
 step "Pacemaker has finished" on node1 crm_resource --wait --timeout=60s
 step "it shows the service there" types 'running on: node1'
-step "history has the failover" types '^1 .* node2  died, hung or was cut off +[0-9.]+ s'
-step "timeline has the failover" types '^lost: node2' '^why: .*heard nothing more' '^away: app, about ' 'Corosync waits for node2'
+step "history has the failover" types '^1 .* node2  died, hung or was cut off +app +.*[0-9] s' '^total: 1 outage'
+step "timeline has the failover" types '^lost: node2' '^why: .*heard nothing more' '^away: app, ' 'Corosync waits for node2'
 step "health names the missing node" types 'UNPROTECTED, but has quorum' 'node2 was fenced' 'if node2 is off, boot it'
 step "only node2 was fenced" happened "node2 goes down" "node1 fences node2" "app starts on node1"
 
