@@ -21,7 +21,7 @@ static bool service_is_down(const struct service *s)
 	return s->line.type == OUTAGE_DOWN;
 }
 
-static bool service_is_fenced(const struct outage *o)
+static bool service_is_fenced(const struct outage_span *o)
 {
 	return o->step_ms[OUTAGE_STEP_FENCED] != 0;
 }
@@ -29,7 +29,7 @@ static bool service_is_fenced(const struct outage *o)
 /* Move the line to this time, and add the time in between to its outage.  returns: that time. */
 static uint64_t service_pass_time(struct service *s, const struct outage_time *now)
 {
-	struct outage *o = &s->line.outage;
+	struct outage_span *o = &s->line.outage;
 	const struct outage_time *then = &s->line.at;
 	bool by_day = then->boot != now->boot || then->now_ms > now->now_ms;
 	bool known = !by_day || (then->unix_ms != 0 && then->unix_ms < now->unix_ms);
@@ -45,7 +45,7 @@ static uint64_t service_pass_time(struct service *s, const struct outage_time *n
 }
 
 /* Note a step that was ago_ms before the time of the line. */
-static void service_note(struct outage *o, enum outage_step step, uint64_t ago_ms)
+static void service_note(struct outage_span *o, enum outage_step step, uint64_t ago_ms)
 {
 	if (o->step_ms[step] == 0 && ago_ms < o->most_ms)
 		o->step_ms[step] = o->most_ms - ago_ms;
@@ -54,23 +54,23 @@ static void service_note(struct outage *o, enum outage_step step, uint64_t ago_m
 /* ---- the beginning ---- */
 
 /* Begin an outage at the last time at which the service was known to run. */
-static struct outage *service_open(struct service *s, enum outage_kind kind,
-				   const struct service_moment *m)
+static struct outage_span *service_open(struct service *s, enum outage_kind kind,
+					const struct service_moment *m)
 {
-	struct outage *o = &s->line.outage;
+	struct outage_span *o = &s->line.outage;
 
 	if (s->watched && !s->unsure)
 		s->line.at = m->at;
 	s->line.type = OUTAGE_DOWN;
 	s->counts = false;
-	*o = (struct outage){ .kind = kind, .most_ms = m->late_ms, .hole = !s->watched };
+	*o = (struct outage_span){ .kind = kind, .most_ms = m->late_ms, .hole = !s->watched };
 	(void)service_pass_time(s, &m->at);
 	return o;
 }
 
 /* The node may have died as long before its loss as Corosync waits. If it has hung before, so may
  * its services. Only a cluster node has a ring, and only a qarbd that tells the wait bounds it. */
-static void service_begin_loss(struct outage *o, const struct sight *now,
+static void service_begin_loss(struct outage_span *o, const struct sight *now,
 			       const struct service_moment *m)
 {
 	const struct bridge *b = m->look->b;
@@ -116,7 +116,7 @@ static bool service_lost_its_host(const struct service *s, const struct sight *n
 static void service_begin(struct service *s, const struct sight *now,
 			  const struct service_moment *m)
 {
-	struct outage *o = service_open(s, OUTAGE_UNSEEN, m);
+	struct outage_span *o = service_open(s, OUTAGE_UNSEEN, m);
 	bool recent = s->watched || (!o->by_day && o->most_ms <= SERVICE_HOLE_MS);
 
 	if (recent && service_lost_its_host(s, now)) {
@@ -145,8 +145,8 @@ static void service_begin(struct service *s, const struct sight *now,
 static bool service_advance(struct service *s, const struct sight *now,
 			    const struct service_moment *m)
 {
-	struct outage *o = &s->line.outage;
-	const struct outage before = *o;
+	struct outage_span *o = &s->line.outage;
+	const struct outage_span before = *o;
 	const struct evict_loss *loss = now->absent;
 	bool host_ended = now->node != nullptr && now->node->controller_left;
 
@@ -197,7 +197,7 @@ static void service_write_run(struct service *s, enum outage_type type, const st
 
 static void service_end(struct service *s, const struct sight *now, const struct service_moment *m)
 {
-	struct outage *o = &s->line.outage;
+	struct outage_span *o = &s->line.outage;
 	uint64_t start_ms = now->run.start_ms + m->late_ms;
 
 	o->saw_end = s->watched && now->run.started &&
@@ -275,17 +275,17 @@ static bool service_follow_management(struct service *s, const struct sight *now
 void service_follow(struct service *s, const xmlNode *rsc, const struct service_moment *m)
 {
 	struct sight now = look_at(m->look, rsc, s->line.host, s->line.call);
-	struct outage *o = &s->line.outage;
+	struct outage_span *o = &s->line.outage;
 	bool begins;
 
 	/* While this node was away, the others may have run the service. */
 	if (service_is_down(s) && service_pass_time(s, &m->at) > SERVICE_HOLE_MS && !s->watched &&
 	    o->has_others && outage_is_certain(o))
-		*o = (struct outage){ .kind = OUTAGE_UNSEEN,
-				      .most_ms = o->most_ms,
-				      .hole = true,
-				      .by_day = o->by_day,
-				      .unbounded = o->unbounded };
+		*o = (struct outage_span){ .kind = OUTAGE_UNSEEN,
+					   .most_ms = o->most_ms,
+					   .hole = true,
+					   .by_day = o->by_day,
+					   .unbounded = o->unbounded };
 	if (service_follow_management(s, &now, m))
 		return;
 	/* A join erases the pending operations, so a run that is being stopped appears again. */

@@ -11,7 +11,7 @@
 const char *const outage_kind_words[OUTAGE_KIND_COUNT] = { OUTAGE_KINDS(ROW_WORD) };
 const char *const outage_class_words[OUTAGE_CLASS_COUNT] = { "planned", "failure", "unknown" };
 
-enum outage_class outage_class_of(const struct outage *o)
+enum outage_class outage_class_of(const struct outage_span *o)
 {
 #define ROW_CLASS(id, word, class) [id] = (class),
 	static const enum outage_class classes[] = { OUTAGE_KINDS(ROW_CLASS) };
@@ -21,7 +21,7 @@ enum outage_class outage_class_of(const struct outage *o)
 
 void outage_count(struct outage_total total[OUTAGE_CLASS_COUNT], const struct outage_line *line)
 {
-	const struct outage *o = &line->outage;
+	const struct outage_span *o = &line->outage;
 	struct outage_total *sum = &total[outage_class_of(o)];
 
 	if (line->type == OUTAGE_TOTAL)
@@ -79,7 +79,7 @@ static void walk_flag(struct line_codec *l, const char *text, bool *v)
 	*v = line_codec_option(l, text, *v);
 }
 
-static void walk_outage(struct line_codec *l, struct outage *o)
+static void walk_outage(struct line_codec *l, struct outage_span *o)
 {
 	static const char *const steps[OUTAGE_STEP_COUNT] = {
 		" silent_ms=",	" noticed_ms=", " voted_ms=",

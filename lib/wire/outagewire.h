@@ -69,7 +69,7 @@ struct outage_time {
 };
 
 /* One outage, up to the time of its line. */
-struct outage {
+struct outage_span {
 	enum outage_kind kind;
 	uint64_t least_ms; /* for how long the service was certainly down */
 	uint64_t most_ms;  /* since the earliest time at which it can have stopped */
@@ -99,10 +99,10 @@ struct outage_line {
 	char service[OUTAGEWIRE_ID_SIZE];
 	uint64_t run; /* the last one; 0: the service was never seen running */
 	char host[NAME_SIZE];
-	uint64_t call;	      /* the call ID of the operation that began the run */
-	uint64_t after;	      /* RUN, BACK: the run before; 0: not known */
-	char from[NAME_SIZE]; /* BACK: the host of that run */
-	struct outage outage; /* DOWN, BACK */
+	uint64_t call;		   /* the call ID of the operation that began the run */
+	uint64_t after;		   /* RUN, BACK: the run before; 0: not known */
+	char from[NAME_SIZE];	   /* BACK: the host of that run */
+	struct outage_span outage; /* DOWN, BACK */
 	struct outage_total total[OUTAGE_CLASS_COUNT]; /* TOTAL */
 };
 
@@ -110,13 +110,13 @@ extern const char *const outage_kind_words[OUTAGE_KIND_COUNT];
 extern const char *const outage_class_words[OUTAGE_CLASS_COUNT];
 
 /* Is the service known to have been away? */
-static inline bool outage_is_certain(const struct outage *o)
+static inline bool outage_is_certain(const struct outage_span *o)
 {
 	return o->kind != OUTAGE_UNMANAGED && o->kind != OUTAGE_UNWATCHED;
 }
 
 /* Planned work during which an operation fails is a failure. */
-enum outage_class outage_class_of(const struct outage *o);
+enum outage_class outage_class_of(const struct outage_span *o);
 /* Apply a line to the totals of its service. Only the node on which the service resumes counts an
  * outage, so that the totals of all nodes can be added. */
 void outage_count(struct outage_total total[OUTAGE_CLASS_COUNT], const struct outage_line *line);

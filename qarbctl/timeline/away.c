@@ -74,7 +74,7 @@ const char *away_seconds(uint64_t ms)
 
 const char *away_length(const struct timeline_row *r)
 {
-	const struct outage *o = &r->sum;
+	const struct outage_span *o = &r->sum;
 	const char *most = away_seconds(o->most_ms);
 
 	if (r->state == AWAY_NONE)
@@ -171,7 +171,7 @@ static void away_emit_parts(struct emit *e, const struct away_parts *p)
 /* This released object has one time. The most time is no answer if it spans a node's absence. */
 void away_emit(struct emit *e, const struct timeline_row *r)
 {
-	const struct outage *o = &r->sum;
+	const struct outage_span *o = &r->sum;
 	bool back = r->state == AWAY_BACK;
 	bool vague = back && (o->unbounded || o->kind == OUTAGE_UNSEEN || (o->hole && !o->saw_end));
 	enum timeline_away_state state = vague && o->least_ms == 0 ? AWAY_UNKNOWN : r->state;
@@ -194,7 +194,8 @@ void away_emit(struct emit *e, const struct timeline_row *r)
 	field_close(e);
 }
 
-static void away_emit_times(struct emit *e, const struct outage *o, enum timeline_away_state state)
+static void away_emit_times(struct emit *e, const struct outage_span *o,
+			    enum timeline_away_state state)
 {
 	FIELD(e, "least_ms", o->least_ms, "For how long it was certainly away.");
 	FIELD(e, "most_ms", FIELD_IF(state == AWAY_BACK && !o->unbounded, o->most_ms),

@@ -63,6 +63,28 @@ static bool clocks_was_wrong(const struct lines *l, size_t k)
 	return l->e[after]->ring.seq > l->e[before - 1]->ring.seq;
 }
 
+/* A clock is usually set soon after a boot. If it was ahead until this step, the lines since the
+ * boot move back.  returns: whether there was such a boot, and room for them. */
+static bool clocks_undo_lead(const struct lines *l, size_t k)
+{
+	uint64_t before_ms = l->e[k - 1]->at_ms, by_ms = before_ms - l->e[k]->at_ms;
+	size_t boot = k - 1;
+
+	while (boot > 0 && !clocks_is_boot(l->e[boot]) &&
+	       l->e[boot]->at_ms + CLOCKS_SET_MS > before_ms)
+		boot--;
+	while (boot > 0 && clocks_is_boot(l->e[boot]) && clocks_is_boot(l->e[boot - 1]))
+		boot--;
+	if (!clocks_is_boot(l->e[boot]) || l->e[boot]->at_ms + CLOCKS_SET_MS <= before_ms ||
+	    l->e[boot]->at_ms < by_ms + (boot > 0 ? l->e[boot - 1]->at_ms : 0))
+		return false;
+	for (size_t i = boot; i < k; i++) {
+		l->e[i]->at_ms = timeline_earlier(l->e[i]->at_ms, by_ms);
+		l->e[i]->misdated = true;
+	}
+	return true;
+}
+
 /* The side of the step with fewer lines out of place had the wrong clock, or else the boot. Lines
  * that were behind are put just before the first line after the clock was set. */
 static void clocks_undo_step(const struct lines *l, size_t k)
@@ -70,6 +92,8 @@ static void clocks_undo_step(const struct lines *l, size_t k)
 	uint64_t before_ms = l->e[k - 1]->at_ms, after_ms = l->e[k]->at_ms, by_ms;
 	size_t first = k, end = k;
 
+	if (!clocks_is_boot(l->e[k]) && clocks_undo_lead(l, k))
+		return;
 	while (first > 0 && l->e[first - 1]->at_ms > after_ms)
 		first--;
 	while (end < l->count && l->e[end]->at_ms < before_ms)
@@ -133,13 +157,44 @@ static bool clocks_find_twin(const struct timeline *t, const struct lines *rings
 	     k++) {
 		int64_t ms = (int64_t)(*k)->at_ms - (int64_t)e->at_ms;
 
-		if ((nodes & node_names_bit(t, (*k)->node_id)) == 0 ||
+		if ((nodes & node_names_bit(t, (*k)->node_id)) == 0 || (*k)->misdated ||
 		    (found && llabs(ms) >= llabs(*by_ms)))
 			continue;
 		*by_ms = ms;
 		found = true;
 	}
 	return found;
+}
+
+static uint64_t clocks_add(uint64_t at_ms, int64_t by_ms)
+{
+	return by_ms < 0 ? timeline_earlier(at_ms, (uint64_t)-by_ms) : at_ms + (uint64_t)by_ms;
+}
+
+/* Lines whose clock was wrong get their time from a ring among them, as far as the node's lines
+ * before and after them allow. */
+static void clocks_date_lines(struct timeline *t, const struct lines *rings, uint32_t node_id)
+{
+	struct lines l = {};
+
+	for (struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++)
+		if (e->node_id == node_id)
+			lines_add(&l, e);
+	for (size_t first = 1, end = 1; first < l.count; first = ++end) {
+		int64_t by_ms = 0;
+		bool found = false;
+
+		for (; end < l.count && l.e[end]->misdated; end++)
+			found = found || (clocks_is_ring(l.e[end]) &&
+					  clocks_find_twin(t, rings, l.e[end], UINT64_MAX, &by_ms));
+		for (size_t i = first; i < end && found; i++) {
+			uint64_t at_ms = max_u64(clocks_add(l.e[i]->at_ms, by_ms),
+						 l.e[i - 1]->at_ms);
+
+			l.e[i]->at_ms = end < l.count ? min_u64(at_ms, l.e[end]->at_ms) : at_ms;
+		}
+	}
+	free(l.e);
 }
 
 /* Between two rings, the clock has changed at a boot, or else at any time. A difference that the
@@ -153,7 +208,7 @@ static uint64_t clocks_find_shifts(struct timeline *t, const struct lines *rings
 	for (const struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++) {
 		if (e->node_id == node_id && clocks_is_boot(e))
 			boot_ms = e->at_ms;
-		if (e->node_id != node_id || !clocks_is_ring(e) ||
+		if (e->node_id != node_id || !clocks_is_ring(e) || e->misdated ||
 		    !clocks_find_twin(t, rings, e, aligned, &by_ms))
 			continue;
 		if (llabs(by_ms - last_ms) > TIMELINE_SKEW_MS) {
@@ -176,10 +231,8 @@ uint64_t clocks_correct(const struct timeline *t, uint32_t node_id, uint64_t at_
 	for (size_t i = t->shift_count; i-- > 0;) {
 		const struct timeline_shift *s = &t->shift[i];
 
-		if (s->node_id != node_id || s->from_ms > at_ms)
-			continue;
-		return s->by_ms < 0 ? timeline_earlier(at_ms, (uint64_t)-s->by_ms)
-				    : at_ms + (uint64_t)s->by_ms;
+		if (s->node_id == node_id && s->from_ms <= at_ms)
+			return clocks_add(at_ms, s->by_ms);
 	}
 	return at_ms;
 }
@@ -193,28 +246,19 @@ static void clocks_shift(struct timeline *t, uint32_t node_id)
 			e->at_ms = last_ms = max_u64(last_ms, clocks_correct(t, node_id, e->at_ms));
 }
 
-/* returns: the index of the node whose clock counts. It has rings, and the fewest of them with a
- * time that was wrong. This node comes first. */
+/* returns: the index of the node whose clock counts: this node, or else the first with a ring. */
 static uint32_t clocks_choose(const struct timeline *t, const struct lines *rings)
 {
-	uint64_t best = UINT64_MAX;
-	uint32_t chosen = 0;
+	uint32_t chosen = NODES_MAX;
 
-	for (uint32_t n = 0; n < t->node_count; n++) {
-		uint64_t doubt = t->node[n].id != t->own_id ? 1 : 0;
-		bool has_ring = false;
+	for (size_t i = 0; i < rings->count; i++) {
+		uint32_t n = node_names_index(t, rings->e[i]->node_id);
 
-		for (size_t i = 0; i < rings->count; i++) {
-			has_ring |= rings->e[i]->node_id == t->node[n].id;
-			doubt += rings->e[i]->node_id == t->node[n].id && rings->e[i]->misdated ? 2
-												: 0;
-		}
-		if (has_ring && doubt < best) {
-			best = doubt;
-			chosen = n;
-		}
+		if (n < NODES_MAX && rings->e[i]->node_id == t->own_id)
+			return n;
+		chosen = min_u32(chosen, n);
 	}
-	return chosen;
+	return chosen < NODES_MAX ? chosen : 0;
 }
 
 void clocks_align(struct timeline *t)
@@ -230,6 +274,8 @@ void clocks_align(struct timeline *t)
 		return;
 	qsort(rings.e, rings.count, sizeof(*rings.e), clocks_compare_rings);
 	first = clocks_choose(t, &rings);
+	for (uint32_t n = 0; n < t->node_count; n++)
+		clocks_date_lines(t, &rings, t->node[n].id);
 	for (uint32_t k = 0; k < t->node_count; k++) {
 		uint32_t n = (first + k) % t->node_count;
 		uint64_t most_ms = clocks_find_shifts(t, &rings, t->node[n].id, aligned);

@@ -260,8 +260,7 @@ void events_settle(struct timeline *t)
 		return;
 	qsort(t->entry, t->count, sizeof(*t->entry), merge_compare);
 	clocks_align(t);
-	if (t->shift_count != 0)
-		qsort(t->entry, t->count, sizeof(*t->entry), merge_compare);
+	qsort(t->entry, t->count, sizeof(*t->entry), merge_compare);
 	merge_drop_repetitions(t);
 	for (struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++) {
 		if (e->phrase != nullptr || (e->fact != FACT_RING && e->fact != FACT_FENCED))

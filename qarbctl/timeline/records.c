@@ -166,7 +166,7 @@ static bool chain_skips_runs(const struct chain *c, const struct outage_line *l)
 /* returns: a number that is smaller for a better informed link. */
 static uint32_t chain_doubt(const struct chain *c, const struct outage_line *l)
 {
-	const struct outage *o = &l->outage;
+	const struct outage_span *o = &l->outage;
 	const bool doubts[] = {
 		chain_skips_runs(c, l),
 		l->type == OUTAGE_BACK,
@@ -231,7 +231,7 @@ static void chain_merge(const struct chain *c, const struct outage_line **link, 
 		return;
 	merged = chain_add(c, best, AWAY_BACK);
 	for (size_t i = 0; i < count && best->outage.hole; i++) {
-		const struct outage *o = &link[i]->outage;
+		const struct outage_span *o = &link[i]->outage;
 
 		if (link[i]->type != OUTAGE_BACK)
 			continue;
@@ -271,7 +271,7 @@ static void chain_find_holes(const struct chain *c)
 
 		if (hole == nullptr)
 			continue;
-		hole->o = (struct outage){ .kind = OUTAGE_UNWATCHED, .unbounded = true };
+		hole->o = (struct outage_span){ .kind = OUTAGE_UNWATCHED, .unbounded = true };
 		hole->end_ms = hole->begin_ms;
 	}
 	free(root);
@@ -281,7 +281,7 @@ static void chain_find_holes(const struct chain *c)
  * watching may only have lost sight of the service. */
 static bool chain_is_open(const struct chain *c, const struct timeline_record *last)
 {
-	const struct outage *o = &last->line.outage;
+	const struct outage_span *o = &last->line.outage;
 
 	if (last->line.type != OUTAGE_DOWN || chain_leaves(c, last->line.run, 0) ||
 	    chain_reaches(c, last->line.run, o->mark + 1))
@@ -295,7 +295,7 @@ static bool chain_is_open(const struct chain *c, const struct timeline_record *l
 static void chain_find_open(const struct chain *c)
 {
 	const struct timeline_record *open = nullptr;
-	const struct outage *o;
+	const struct outage_span *o;
 	bool sure;
 
 	for (const struct timeline_record *r = c->first; r < c->end; r++) {

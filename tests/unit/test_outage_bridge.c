@@ -128,7 +128,7 @@ static void take(void *, const struct outage_line *line)
 }
 
 /* returns: the last outage in the file, which must have so many. */
-static const struct outage *recorded(uint32_t outages)
+static const struct outage_span *recorded(uint32_t outages)
 {
 	pass(1500);
 	memset(count, 0, sizeof(count));
@@ -141,7 +141,7 @@ static const struct outage *recorded(uint32_t outages)
 
 static void expect_outage(enum outage_kind kind, uint64_t least_ms, uint64_t most_ms)
 {
-	const struct outage *o = recorded(1);
+	const struct outage_span *o = recorded(1);
 
 	assert_string_equal(outage_kind_words[o->kind], outage_kind_words[kind]);
 	assert_int_equal(o->least_ms, least_ms);
