@@ -272,20 +272,28 @@ static bool service_follow_management(struct service *s, const struct sight *now
 	return now->unmanaged;
 }
 
+/* While this node was away, other nodes may have run the service, also behind a cut. */
+static void service_doubt_kind(struct outage_span *o)
+{
+	bool cut = o->kind == OUTAGE_NO_QUORUM ||
+		   (o->kind == OUTAGE_NODE_LOST && !service_is_fenced(o));
+
+	if (outage_is_certain(o) && (o->has_others || cut))
+		*o = (struct outage_span){ .kind = OUTAGE_UNSEEN,
+					   .most_ms = o->most_ms,
+					   .hole = true,
+					   .by_day = o->by_day,
+					   .unbounded = o->unbounded };
+}
+
 void service_follow(struct service *s, const xmlNode *rsc, const struct service_moment *m)
 {
 	struct sight now = look_at(m->look, rsc, s->line.host, s->line.call);
 	struct outage_span *o = &s->line.outage;
 	bool begins;
 
-	/* While this node was away, the others may have run the service. */
-	if (service_is_down(s) && service_pass_time(s, &m->at) > SERVICE_HOLE_MS && !s->watched &&
-	    o->has_others && outage_is_certain(o))
-		*o = (struct outage_span){ .kind = OUTAGE_UNSEEN,
-					   .most_ms = o->most_ms,
-					   .hole = true,
-					   .by_day = o->by_day,
-					   .unbounded = o->unbounded };
+	if (service_is_down(s) && service_pass_time(s, &m->at) > SERVICE_HOLE_MS && !s->watched)
+		service_doubt_kind(o);
 	if (service_follow_management(s, &now, m))
 		return;
 	/* A join erases the pending operations, so a run that is being stopped appears again. */

@@ -377,6 +377,16 @@ static void a_new_bridge_continues_an_outage(void **)
 	assert_false(last[OUTAGE_BACK].outage.by_day);
 }
 
+/* This node may have been the one that was cut off, and alpha may have served for days. */
+static void after_a_long_absence_a_loss_without_fencing_explains_nothing(void **)
+{
+	lose_alpha();
+	restart_bridge(3600000);
+	fence_alpha(0);
+	start_on_beta(0);
+	assert_int_equal(recorded(1)->kind, OUTAGE_UNSEEN);
+}
+
 static void a_new_bridge_that_finds_another_run_knows_only_a_bound(void **)
 {
 	restart_bridge(30000);
@@ -457,6 +467,7 @@ int main(void)
 		TEST(the_service_of_a_bundle_is_lost_with_the_node_of_its_container),
 		TEST(a_time_in_maintenance_is_recorded_but_not_counted),
 		TEST(a_new_bridge_continues_an_outage),
+		TEST(after_a_long_absence_a_loss_without_fencing_explains_nothing),
 		TEST(a_new_bridge_that_finds_another_run_knows_only_a_bound),
 		TEST(a_bridge_that_has_stalled_adds_that_time),
 		TEST(the_lines_wait_while_the_disk_hangs_or_is_full),
