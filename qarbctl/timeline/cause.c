@@ -79,10 +79,13 @@ static bool cause_fits_silence(const struct timeline *t, const struct timeline_e
 	bool own_view = ring->node_id == e->about;
 	bool peer_lost = (ring->lost & node_names_bit(t, e->peer_id)) != 0;
 
+	/* A node that wakes up may meet the others again before it has missed the token. */
+	if (timeline_has(e, USE_PAUSE) && token == nullptr)
+		return own_view && (ring->joined & ring->lost) != 0 && e->at_ms <= ring->at_ms &&
+		       ring->at_ms <= e->at_ms + e->span_ms;
 	/* A pause is logged when it is over, and explains only a token that timed out during it. */
 	if (timeline_has(e, USE_PAUSE))
-		return token != nullptr &&
-		       e->at_ms + (own_view ? TIMELINE_SKEW_MS : 0) >= token->at_ms &&
+		return e->at_ms + (own_view ? TIMELINE_SKEW_MS : 0) >= token->at_ms &&
 		       timeline_earlier(e->at_ms, e->span_ms) <= token->at_ms;
 	/* A link says nothing if a token came after it went down, or if it leads to the same side.
 	 */
