@@ -66,13 +66,13 @@ static bool look_is_current(const struct look *l, const xmlNode *state)
 static void look_add_place(struct look *l, struct place p, char guest[CIBSERVICES_ID_SIZE])
 {
 	const xmlNode *rsc = cibservices_resource(&l->c, cibxml_id(p.history), guest);
-	GArray *places = g_hash_table_lookup(l->places, rsc);
+	GPtrArray *places = g_hash_table_lookup(l->places, rsc);
 
 	if (places == nullptr) {
-		places = g_array_new(FALSE, FALSE, sizeof(p));
+		places = g_ptr_array_new_with_free_func(g_free);
 		g_hash_table_insert(l->places, (gpointer)(uintptr_t)rsc, places);
 	}
-	g_array_append_val(places, p);
+	g_ptr_array_add(places, g_memdup2(&p, sizeof(p)));
 }
 
 static void look_add_node(struct look *l, const xmlNode *state, const char *name)
@@ -93,7 +93,7 @@ static void look_add_node(struct look *l, const xmlNode *state, const char *name
 
 static void look_free_places(gpointer places)
 {
-	g_array_unref(places);
+	g_ptr_array_unref(places);
 }
 
 void look_open(struct look *l, const xmlNode *cib, const struct bridge *b)
@@ -246,7 +246,7 @@ static bool look_is_disabled(const struct look *l, const xmlNode *rsc)
 
 struct sight look_at(const struct look *l, const xmlNode *rsc, const char *host, uint64_t call)
 {
-	const GArray *places = g_hash_table_lookup(l->places, rsc);
+	const GPtrArray *places = g_hash_table_lookup(l->places, rsc);
 	struct sight s = { .node = cluster_state_find(&l->b->cib, host),
 			   .absent = look_absent(l, host),
 			   .host_current = look_is_current(l, look_state_of(l, host)),
@@ -257,7 +257,7 @@ struct sight look_at(const struct look *l, const xmlNode *rsc, const char *host,
 	s.unmanaged = l->b->cib.maintenance || (s.node != nullptr && s.node->maintenance) ||
 		      cibservices_unmanaged(&l->c, rsc);
 	for (guint i = 0; places != nullptr && i < places->len; i++) {
-		const struct place *p = (const struct place *)(const void *)places->data + i;
+		const struct place *p = places->pdata[i];
 		bool on_host = cibvalue_is(p->host, host);
 
 		if (on_host)

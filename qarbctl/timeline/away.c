@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbctl/timeline/away.h"
 
+#include <inttypes.h>
+
 enum { AWAY_NAMES_MAX = 4 }; /* further services are only counted */
 
 static const char *const away_state_words[AWAY_STATE_COUNT] = { "unknown", "none", "back",
@@ -92,7 +94,8 @@ const char *away_length(const struct timeline_row *r)
 		return most;
 	if (o->least_ms < 1000)
 		return text_make("up to %s", most);
-	return text_make("%.1f to %s", (double)(o->least_ms / 100) / 10, most);
+	return text_make("%" PRIu64 ".%" PRIu64 " to %s", o->least_ms / 1000,
+			 o->least_ms % 1000 / 100, most);
 }
 
 static const char *away_step_text(const struct timeline_outage *last, enum outage_step step)

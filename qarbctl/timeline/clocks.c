@@ -25,7 +25,7 @@ struct lines {
 
 static void lines_add(struct lines *l, struct timeline_entry *e)
 {
-	l->e = timeline_grow(l->e, l->count, sizeof(e));
+	l->e = timeline_grow(l->e, l->count, sizeof(*l->e));
 	l->e[l->count++] = e;
 }
 
@@ -147,7 +147,7 @@ static int clocks_compare_rings(const void *a, const void *b)
 static bool clocks_find_twin(const struct timeline *t, const struct lines *rings,
 			     const struct timeline_entry *e, uint64_t nodes, int64_t *by_ms)
 {
-	struct timeline_entry **k = bsearch(&e, rings->e, rings->count, sizeof(e),
+	struct timeline_entry **k = bsearch(&e, rings->e, rings->count, sizeof(*rings->e),
 					    clocks_compare_rings);
 	bool found = false;
 

@@ -139,14 +139,14 @@ static bool chain_reaches(const struct chain *c, uint64_t run, uint64_t mark)
 					  .outage.mark = mark - 1 };
 	const struct outage_line *key = &link;
 
-	return bsearch(&key, c->into, c->count, sizeof(key), link_compare_ends) != nullptr;
+	return bsearch(&key, c->into, c->count, sizeof(*c->into), link_compare_ends) != nullptr;
 }
 
 /* Does a link lead from this run to another one than `except`? */
 static bool chain_leaves(const struct chain *c, uint64_t run, uint64_t except)
 {
 	const struct outage_line link = { .after = run }, *key = &link;
-	const struct outage_line **l = bsearch(&key, c->out, c->count, sizeof(key),
+	const struct outage_line **l = bsearch(&key, c->out, c->count, sizeof(*c->out),
 					       link_compare_origins);
 
 	while (l != nullptr && l > c->out && l[-1]->after == run)
