@@ -21,25 +21,6 @@ struct merge_node {
 	uint64_t volatile_boot_ms; /* its last boot, if that journal is not persistent */
 };
 
-void *timeline_grow(void *array, size_t count, size_t size)
-{
-	/* The array may be full if its count is a power of two. */
-	if ((count & (count - 1)) == 0)
-		array = reallocarray(array, 2 * count + 1, size);
-	if (array == nullptr)
-		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
-	return array;
-}
-
-void timeline_clear(struct timeline *t)
-{
-	void *arrays[] = { t->entry, t->incident, t->record, t->life, t->outage, t->row, t->shift };
-
-	for (size_t i = 0; i < ARRAY_SIZE(arrays); i++)
-		free(arrays[i]);
-	memset(t, 0, sizeof(*t));
-}
-
 struct timeline_entry *events_add(struct timeline *t, enum timeline_kind kind, uint64_t at_ms)
 {
 	t->entry = timeline_grow(t->entry, t->count, sizeof(*t->entry));
