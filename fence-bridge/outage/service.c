@@ -200,8 +200,10 @@ static void service_end(struct service *s, const struct sight *now, const struct
 	struct outage_span *o = &s->line.outage;
 	uint64_t start_ms = now->run.start_ms + m->late_ms;
 
-	o->saw_end = s->watched && now->run.started &&
-		     (s->down_nodes & look_bit(now->run.host)) != 0;
+	/* After a start of Pacemaker on this node, the probe and the start can come in one look. */
+	o->saw_end = now->run.started &&
+		     ((s->watched && (s->down_nodes & look_bit(now->run.host)) != 0) ||
+		      (s->unsure && strcmp(now->run.host, s->line.node) == 0));
 	/* The host is back unfenced. It was only out of sight, and its own record counts. */
 	if (o->kind == OUTAGE_NODE_LOST && !service_is_fenced(o) && now->host_current) {
 		o->kind = OUTAGE_UNSEEN;

@@ -387,6 +387,16 @@ static void after_a_long_absence_a_loss_without_fencing_explains_nothing(void **
 	assert_int_equal(recorded(1)->kind, OUTAGE_UNSEEN);
 }
 
+static void a_node_that_starts_alone_sees_the_start_without_the_probe(void **)
+{
+	w.state[ALPHA] = FENCED;
+	w.history[ALPHA] = w.history[BETA] = "";
+	restart_bridge(9000);
+	look();
+	after(100, BETA, op("start", 9, ""));
+	assert_true(recorded(1)->saw_end);
+}
+
 static void a_new_bridge_that_finds_another_run_knows_only_a_bound(void **)
 {
 	restart_bridge(30000);
@@ -468,6 +478,7 @@ int main(void)
 		TEST(a_time_in_maintenance_is_recorded_but_not_counted),
 		TEST(a_new_bridge_continues_an_outage),
 		TEST(after_a_long_absence_a_loss_without_fencing_explains_nothing),
+		TEST(a_node_that_starts_alone_sees_the_start_without_the_probe),
 		TEST(a_new_bridge_that_finds_another_run_knows_only_a_bound),
 		TEST(a_bridge_that_has_stalled_adds_that_time),
 		TEST(the_lines_wait_while_the_disk_hangs_or_is_full),
