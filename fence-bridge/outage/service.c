@@ -204,6 +204,9 @@ static void service_end(struct service *s, const struct sight *now, const struct
 	o->saw_end = now->run.started &&
 		     ((s->watched && (s->down_nodes & look_bit(now->run.host)) != 0) ||
 		      (s->unsure && strcmp(now->run.host, s->line.node) == 0));
+	/* The fencing and a quick start can come in one look, too. */
+	if (o->kind == OUTAGE_NODE_LOST && now->node != nullptr && now->node->controller_left)
+		service_note(o, OUTAGE_STEP_FENCED, now->run.start_ms);
 	/* The host is back unfenced. It was only out of sight, and its own record counts. */
 	if (o->kind == OUTAGE_NODE_LOST && !service_is_fenced(o) && now->host_current) {
 		o->kind = OUTAGE_UNSEEN;

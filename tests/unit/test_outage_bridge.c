@@ -222,6 +222,14 @@ static void a_lost_node_may_serve_until_it_is_fenced(void **)
 	assert_int_equal(logged, 1);
 }
 
+static void a_fencing_that_is_seen_with_the_start_keeps_its_part(void **)
+{
+	lose_alpha();
+	w.state[ALPHA] = FENCED;
+	after(1400, BETA, op("start", 9, "exec-time='50'"));
+	assert_int_equal(recorded(1)->step_ms[OUTAGE_STEP_FENCED], DETECTION_MS + 1350);
+}
+
 static void the_services_of_a_node_that_hangs_may_hang_too(void **)
 {
 	bridge.contact[ALPHA] = (struct contact){ .misses = 9,
@@ -464,6 +472,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_lost_node_may_serve_until_it_is_fenced),
+		TEST(a_fencing_that_is_seen_with_the_start_keeps_its_part),
 		TEST(the_services_of_a_node_that_hangs_may_hang_too),
 		TEST(without_the_wait_of_corosync_a_loss_has_no_bound),
 		TEST(a_node_that_was_only_out_of_sight_has_had_no_outage),
