@@ -23,11 +23,7 @@ struct merge_node {
 
 struct timeline_entry *events_add(struct timeline *t, enum timeline_kind kind, uint64_t at_ms)
 {
-	/* The array may be full if its count is a power of two. */
-	if ((t->count & (t->count - 1)) == 0)
-		t->entry = reallocarray(t->entry, 2 * t->count + 1, sizeof(*t->entry));
-	if (t->entry == nullptr)
-		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
+	t->entry = timeline_grow(t->entry, t->count, sizeof(*t->entry));
 	t->entry[t->count] = (struct timeline_entry){ .kind = kind,
 						      .at_ms = at_ms,
 						      .order = t->count };
@@ -243,6 +239,8 @@ void events_settle(struct timeline *t)
 {
 	if (t->count == 0)
 		return;
+	qsort(t->entry, t->count, sizeof(*t->entry), merge_compare);
+	clocks_align(t);
 	qsort(t->entry, t->count, sizeof(*t->entry), merge_compare);
 	merge_drop_repetitions(t);
 	for (struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++) {
