@@ -200,24 +200,33 @@ struct times_advance times_advance(const struct policy *p, uint64_t takeover_ms,
 	return a;
 }
 
+/* After three unanswered probes the kernel forgets the peer's hardware address, and asks again only
+ * once a second. */
+enum { TIMES_NEIGHBOUR_KEPT_MS = 3000, TIMES_NEIGHBOUR_BACK_MS = 1000 };
+
 /* The ring stays whole if the nodes exchange their joins before the consensus expires. If a link
  * has gone down, knet must first take it up again. A frozen machine may lose the packets that it is
  * sent, so a pause counts like a cut. */
 static uint64_t times_silence_ms(const struct policy *p, struct link_times links)
 {
-	uint64_t most_ms = timing_ring_ms(p) - min_u64(timing_ring_ms(p), TIMES_JOIN_MS);
+	uint64_t most_ms = timing_ring_ms(p) - min_u64(timing_ring_ms(p), TIMES_JOIN_MS),
+		 silence_ms;
 
 	if (links.kept_ms == 0 && links.return_ms == 0)
 		links = knet_link_times(knet_default_timers(p->token_ms));
-	return max_u64(min_u64(links.kept_ms, most_ms),
-		       most_ms - min_u64(most_ms, links.return_ms));
+	silence_ms = max_u64(min_u64(links.kept_ms, most_ms),
+			     most_ms - min_u64(most_ms, links.return_ms));
+	if (silence_ms <= TIMES_NEIGHBOUR_KEPT_MS)
+		return silence_ms;
+	return max_u64(silence_ms - TIMES_NEIGHBOUR_BACK_MS, TIMES_NEIGHBOUR_KEPT_MS);
 }
 
 /* With the default consensus, the next ring forms after two tokens. */
 uint32_t times_token_for(uint32_t silence_ms, bool within_dead_ms)
 {
 	uint32_t return_ms = knet_link_times(knet_quick_timers(silence_ms)).return_ms;
-	uint32_t token_ms = (silence_ms + return_ms + TIMES_JOIN_MS + 1) / 2;
+	uint32_t neighbour_ms = silence_ms > TIMES_NEIGHBOUR_KEPT_MS ? TIMES_NEIGHBOUR_BACK_MS : 0;
+	uint32_t token_ms = (silence_ms + neighbour_ms + return_ms + TIMES_JOIN_MS + 1) / 2;
 
 	while (within_dead_ms && timing_dead_ms(token_ms) < min_u32(silence_ms, DEAD_MS_MAX))
 		token_ms = token_ms / 10 * 10 + 10;

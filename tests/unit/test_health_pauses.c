@@ -84,7 +84,7 @@ static const char *problems_of(struct lab *l)
 }
 
 #define PAUSED(node, what)                                                                         \
-	"corosync on " node " was paused " what "; a pause beyond 3.5 s can get that node "        \
+	"corosync on " node " was paused " what "; a pause beyond 3.0 s can get that node "        \
 	"fenced\n"
 
 static void only_recent_pauses_near_the_present_token_count(void **)

@@ -72,10 +72,10 @@ static void each_profile_says_what_it_gives(void **)
 		unsigned long dead, failover, cut, pause, outage;
 		bool offers;
 	} table[] = {
-		{ "default", 2250, 6600, 5500, 5500, 25000, false },
+		{ "default", 2250, 6600, 4500, 4500, 25000, false },
 		{ "fast", 750, 2200, 1500, 1500, 25000, true },
 		{ "fast-patient", 1500, 4031, 16000, 3029, 25000, true },
-		{ "cloud", 22500, 66000, 59500, 59500, 24374, false },
+		{ "cloud", 22500, 66000, 58500, 58500, 24374, false },
 	};
 	static const char *const files[] = { "totem {\n token: 5000\n consensus: 600\n}\n" PAIR,
 					     CLUSTER("", ""), PATIENT("") };
@@ -120,8 +120,8 @@ static void what_is_asked_for_is_tolerated(void **)
 	}
 	write_conf(CLUSTER("", ""));
 	assert_int_equal(timing("--tolerate=4"), 0);
-	prints("  token: 2250\n");
-	prints("totem.interface.0.knet_ping_timeout becomes 1125");
+	prints("  token: 2750\n");
+	prints("totem.interface.0.knet_ping_timeout becomes 1375");
 	write_conf(CLUSTER(" transport: udpu\n", ""));
 	assert_int_equal(timing("--tolerate=4"), 0);
 	assert_null(strstr(out, "knet"));
