@@ -88,7 +88,7 @@ void slots_run(struct step *st)
 	if (no_slot != a->leader.logged_no_slot)
 		step_log(st, LOG_SLOTS_FULL, no_slot, a->facts.slot_count);
 	a->leader.logged_no_slot = no_slot;
-	if (changed && !RULE(the_map_is_agreed_on))
+	if (!RULE(the_map_is_agreed_on) && changed)
 		without_agreement(a, &v.map);
 	else if (changed)
 		register_propose(a, &v);
