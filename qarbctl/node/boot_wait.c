@@ -43,7 +43,8 @@ static const char *const boot_wait_sentences[] = {
 	[HOLD_MISSING] = "Pacemaker waits for a missing node, which may have newer data",
 	[HOLD_MEMBERS] = ("Pacemaker waits up to five minutes for its start on the other members, "
 			  "which may have newer data"),
-	[HOLD_NEWER] = "Pacemaker waits for its start on the other members, which have newer data",
+	[HOLD_NEWER] = ("Pacemaker waits for its start on the other members, because this node "
+			"may have older data"),
 };
 
 /* If systemctl cannot answer, the hold applies. */

@@ -134,7 +134,7 @@ static void follow_node(struct data *d, uint32_t i)
 		r->now = false;
 	/* It cannot tell the arbiter whether the other members go on. */
 	if (!host_has_qnetd && m->pacemaker == PACEMAKER_STOPPING && m->view.members != bit_of(i) &&
-	    (has(d, i, CUT_OFF) || has(d, i, NO_ARBITER)))
+	    d->now_ms < d->commits.cut_ms[i] + SETTLED_MS)
 		r->after_boot = false;
 	if (has_quorum_without(d, i) && m->role != ROLE_PRIMARY)
 		r->was_primary = false;

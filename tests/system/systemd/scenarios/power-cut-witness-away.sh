@@ -6,19 +6,14 @@
 . "${here:?}/lab/powercut.sh"
 
 has_mark() { on "$1" test -e /var/lib/qarb/old-data; }
-is_outdated() { health_has "$1" 'which have newer data'; }
-
-witness_goes() {
-	step "the witness loses power" power_off arbiter
-	sleep 20 # a cluster that rests needs that long to miss it
-}
+is_outdated() { health_has "$1" 'because this node may have older data'; }
 
 # stops_unheard NODE ROWS
 stops_unheard() {
 	local serving
 	serving=$(other "$1")
 	step "node2 replicates" within 120 is_ready node1
-	witness_goes
+	step "the witness loses power" power_off arbiter
 	step "Pacemaker stops on $1" on "$1" systemctl stop pacemaker
 	step "$1 notes that" within 5 has_mark "$1"
 	step "$serving is the primary" within 60 is_writable "$serving"
@@ -52,7 +47,7 @@ stops_unheard node2 1
 stops_unheard node1 2
 
 step "node1 replicates" within 120 is_ready node2
-witness_goes
+step "the witness loses power" power_off arbiter
 step "the cluster stops on node1" on node1 systemctl stop corosync
 step "and then on node2" on node2 systemctl stop corosync
 step "the node that stopped last may start alone" not has_mark node2
