@@ -15,24 +15,20 @@ bool hold_is_ready(const struct arb_status *s)
 	return s->quorate || !RULE(a_held_node_needs_quorum);
 }
 
-/* Does a member's Pacemaker shut down, while that of no other member goes on? */
+/* Does a member's Pacemaker shut down? That of a third member may not have started. */
 static bool others_shut_down(const struct arb_status *s)
 {
 	const struct members *members = &s->view.members;
-	bool one_shuts_down = false;
 
 	for (uint32_t i = 0; i < members->count; i++) {
 		uint32_t id = members->node_id[i];
 		const struct peer_status *p = disk_status_peer(&s->disk[0], id);
 
-		if (id == s->node_id)
-			continue;
-		if (p == nullptr || !unable_ends_pacemaker(p->unable) ||
-		    !ring_same(&p->ring, &s->view.ring))
-			return false;
-		one_shuts_down |= p->unable == UNABLE_SHUTDOWN;
+		if (id != s->node_id && p != nullptr && p->unable == UNABLE_SHUTDOWN &&
+		    ring_same(&p->ring, &s->view.ring))
+			return true;
 	}
-	return one_shuts_down;
+	return false;
 }
 
 static bool members_are_held(const struct hold_facts *f)

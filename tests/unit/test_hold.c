@@ -73,11 +73,9 @@ static void a_pacemaker_that_shuts_down_does_not_end_it(void **)
 	assert_int_equal(after(0), HOLD_NONE);
 	peer->ring = status.view.ring;
 	assert_int_equal(after(0), HOLD_MEMBERS);
-	/* A third member changes that only if its Pacemaker goes on. */
+	/* A third member may only seem to run Pacemaker, for some seconds after its boot. */
 	assert_true(members_add(&status.view.members, 3));
 	peer[1] = (struct peer_status){ .node_id = 3, .ring = status.view.ring };
-	assert_int_equal(after(0), HOLD_NONE);
-	peer[1].unable = UNABLE_STOPPED;
 	assert_int_equal(after(0), HOLD_MEMBERS);
 	/* A Pacemaker that has just started still counts as stopped. */
 	peer->unable = UNABLE_STOPPED;
