@@ -181,10 +181,6 @@ static bool has_replaced_peer(const struct pair *p)
 		return true;
 	if (!p->last.was_primary && (!runs_pacemaker(p) || !RULE(a_successor_is_last)))
 		return false;
-	/* The fencing of a peer that was never heard is not noted, but `qarbctl alone` says as
-	 * much. */
-	if (is_overruled(p) && RULE(alone_makes_a_last_node))
-		return true;
 	return p->peer.fenced || unable_ends_pacemaker(p->peer.hello.unable) ||
 	       !p->bridge.fences_first || lacks_bridge(p) || decree_votes(&p->decree);
 }

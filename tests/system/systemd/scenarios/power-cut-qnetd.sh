@@ -55,6 +55,16 @@ for rows in 3 4; do
 done
 primary_is_late 5
 
+# Its qarbd has never heard the node that it gives up.
+step "node2 replicates" within 120 is_ready node1
+step "both nodes lose power" both lose_power
+step "node1 boots" switch_on node1
+step "it waits for node2" within 120 waits_for node1 node2
+step "the administrator gives node2 up" on node1 qarbctl alone --others-are-off --yes
+step "node1 is promoted" within 120 is_writable node1
+step "it knows that it is the last node" within 30 has_record node1
+step "node2 boots" power_on node2
+
 # Both start Pacemaker together.
 step "a constraint prefers node1" on node1 qarb-crm generate --resource pg-clone --policy follow-tie-breaker --apply
 fails_over node1 6 on node1 systemctl disable corosync corosync-qdevice pacemaker
