@@ -80,6 +80,9 @@ static bool is_held(struct data *d, uint32_t i)
 
 	if (d->machine[i].view.is_previous)
 		return previous_is_held(d, i);
+	/* Pacemaker's unit follows that of qarbd, so the hold has not begun. */
+	if (!d->machine[i].view.daemon && !has(d, i, NO_DAEMON))
+		return true;
 	if (host_status(i, &status))
 		f.status = &status;
 	for (EACH_NODE(k, d))
