@@ -65,15 +65,15 @@ static bool paf_has_a_primary(const xmlNode *cib, const char *id)
 }
 
 /* The data of a fenced primary has diverged. Any other node that is down only lacks commits. */
-static struct former_primary judge_score(const xmlNode *state, long long score, bool went_on)
+static struct old_score judge_score(const xmlNode *state, long long score, bool went_on)
 {
 	if (has_stopped_cleanly(state) || (!went_on && score != PAF_PRIMARY_SCORE))
-		return (struct former_primary){ .lowered = ABSENT_STANDBY_SCORE };
-	return (struct former_primary){ .lowered = FORMER_PRIMARY_SCORE,
-					.epochs = went_on ? WENT_ON_EPOCHS : 1 };
+		return (struct old_score){ .lowered = ABSENT_STANDBY_SCORE };
+	return (struct old_score){ .lowered = FORMER_PRIMARY_SCORE,
+				   .epochs = went_on ? WENT_ON_EPOCHS : 1 };
 }
 
-static struct former_primary outdated_score(const xmlNode *cib, const xmlNode *state, bool went_on)
+static struct old_score outdated_score(const xmlNode *cib, const xmlNode *state, bool went_on)
 {
 	const xmlNode *nodes = cibxml_child(cibxml_child(cib, "configuration"), "nodes");
 	const xmlNode *node = cibservices_child_with(nodes, "node", "id", cibxml_id(state));
@@ -81,20 +81,21 @@ static struct former_primary outdated_score(const xmlNode *cib, const xmlNode *s
 	for (xmlNode *n = cibxml_walk(node, node); n != nullptr; n = cibxml_walk(node, n)) {
 		const char *id = cibvalue_after(cibxml_attribute(n, "name"), "master-");
 		long long score = cibvalue_number(cibxml_attribute(n, "value"), 0);
-		struct former_primary p = judge_score(state, score, went_on);
+		struct old_score p = judge_score(state, score, went_on);
+		bool is_too_high = score > 0 && score > p.lowered;
 
-		if (id != nullptr && score > 0 && score > p.lowered && paf_has_a_primary(cib, id)) {
+		if (id != nullptr && is_too_high && paf_has_a_primary(cib, id)) {
 			p.node = cibxml_attribute(node, "uname");
 			p.score = n;
 			return p;
 		}
 	}
-	return (struct former_primary){};
+	return (struct old_score){};
 }
 
-struct former_primary former_primary_find(const xmlNode *cib, bool went_on)
+struct old_score former_primary_find(const xmlNode *cib, bool went_on)
 {
-	struct former_primary p = {};
+	struct old_score p = {};
 
 	/* A change without quorum could later replace the CIB of the other side. */
 	if (cibvalue_truth(cibxml_attribute(cib, "have-quorum")) != 1)
@@ -129,7 +130,7 @@ static void set_number(xmlNode *n, const char *name, long long number)
 
 /* The CIB of the former primary must lose, however often it was changed. So the same update raises
  * admin_epoch. Pacemaker saves that number only together with a change of the configuration. */
-static bool lower(const xmlNode *cib, const struct former_primary *p)
+static bool lower(const xmlNode *cib, const struct old_score *p)
 {
 	xmlNode *pair = xmlCopyNode((xmlNode *)(uintptr_t)p->score, 2);
 	xmlNode *update = outline(p->score->parent, pair);
@@ -172,7 +173,7 @@ static bool all_have_joined(const xmlNode *cib)
 static gboolean on_timer(gpointer)
 {
 	const xmlNode *cib = cib_link_copy();
-	const struct former_primary p = former_primary_find(cib, has_gone_on());
+	const struct old_score p = former_primary_find(cib, has_gone_on());
 	const char *name = cibxml_attribute(p.score, "name");
 
 	lower_timer = 0;

@@ -11,7 +11,7 @@
 #include "fence-bridge/lost_at_start.h"
 
 /* The pointers lead into the CIB. */
-struct former_primary {
+struct old_score {
 	const char *node;     /* nullptr: there is none */
 	const xmlNode *score; /* its nvpair */
 	int lowered;	      /* what that is to become */
@@ -20,7 +20,7 @@ struct former_primary {
 
 /* in: cib, the root element, or nullptr; went_on, after `qarbctl alone`. Then any missing node may
  * have been a primary, whatever this CIB says. */
-struct former_primary former_primary_find(const xmlNode *cib, bool went_on);
+struct old_score former_primary_find(const xmlNode *cib, bool went_on);
 
 /* Call it after each change of the CIB. It lowers such a score a moment later, from the main loop.
  */

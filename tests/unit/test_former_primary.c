@@ -71,7 +71,7 @@ static void only_a_node_that_is_down_beside_a_primary_loses_its_score(void **)
 
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		xmlNode *cib = cibxml_parse(failed_over);
-		struct former_primary p;
+		struct old_score p;
 
 		for (const char *const *e = rows[i].edit; e[0] != nullptr; e += 2)
 			edit(cib->doc, e[0], e[1]);
