@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * /run/qarb/alone has the membership in which `qarbctl alone` is in force, so that a restart keeps
+ * the vote. The log shows alone-begins, and then alone-ends, alone-member-lost or alone-overruled.
+ */
 #include "qarbd/decider/decreeio.h"
 
 #include "qarbd/decider/runfile.h"

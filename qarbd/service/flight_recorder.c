@@ -1,4 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Writes what the decider has recorded to files in /run/qarb. A file begins with the decider's
+ * start, or with a snapshot of its state. qarbd/decider/tracer.c marks the steps that are worth
+ * saving, and a thread then copies the files to /var/lib/qarb. If a node loses power or reboots
+ * itself, what it recorded after the last save is lost, and so may be a save of the last few
+ * seconds.
+ *
+ * If one of the two directories is full, the daemon logs that and tries again every minute. Up to
+ * eight files wait in /run/qarb to be saved.
+ */
 #include "qarbd/service/service.h"
 
 #include <errno.h>

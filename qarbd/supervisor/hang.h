@@ -1,7 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Finds a child that a signal has stopped (architecture.md#hangs). Silence proves
- * nothing, because a child may wait for corosync, a disk, syslog or a processor.
+ * Finds a child that a signal has stopped. Silence proves nothing, because a child may wait for
+ * corosync, a disk, syslog or a processor, and its successor would wait as well.
+ *
+ * The supervisor kills a child that has been stopped for a second. If quorum depends on a vote
+ * without a grace, interval_ms replaces that second, so that the repair can fit into the short
+ * lease. Nothing is killed during a shutdown or self-fencing, nor a process that a debugger holds.
+ *
+ * A child that loops is not restarted. If the vote depends on that child, the vote ends with its
+ * lease.
  */
 #ifndef QARBD_SUPERVISOR_HANG_H
 #define QARBD_SUPERVISOR_HANG_H

@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The daemon's processes hold /run/qarb/qarbd.lock, and a new daemon waits for the last of them.
+ * The worker of a disk is the exception, because it can hang in the kernel for any time. It locks
+ * only its disk (qarbd/worker/late_write.c), so a new daemon uses the other arbiters meanwhile.
+ */
 #include "qarbd/supervisor/supervisor.h"
 
 #include <errno.h>

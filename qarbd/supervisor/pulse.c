@@ -1,4 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The supervisor turns systemd's watchdog on with WATCHDOG_USEC, and feeds it. The unit has no
+ * WatchdogSec, because the timeout follows the cluster's times.
+ *
+ * A vote without a grace would end with the daemon. While quorum depends on such a vote, the voter
+ * feeds systemd's watchdog too, unless the hardware watchdog is armed. A hung supervisor is then
+ * replaced when the node no longer needs the vote.
+ */
 #include "qarbd/supervisor/supervisor.h"
 
 #include "base/util.h"

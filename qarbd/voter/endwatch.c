@@ -3,6 +3,9 @@
  * If corosync ends without answering a call, libqb notices that only after 2 s. But after a clean
  * stop the other nodes have their next ring at once, and need this node's slot to decide it. So a
  * second thread reports the end.
+ *
+ * The voter then connects again until it succeeds. When the end is certain, the other nodes need
+ * not wait for the takeover time. A broken connection alone is no proof.
  */
 #include "qarbd/voter/voter.h"
 

@@ -1,4 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A write to a disk that failed may still land within late_ms. So /run/qarb/write-failed has the
+ * time of the last one, and a new daemon waits that long before it uses any disk. The other kinds
+ * of arbiter reject such a write, and do not wait.
+ *
+ * The file also has a lock for each disk. While a process of the old daemon hangs in disk I/O, the
+ * new one does not use that disk. So the file must never be removed.
+ */
 #include "qarbd/worker/worker.h"
 
 #include <fcntl.h>

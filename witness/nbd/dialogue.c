@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A client has 10 s for its handshake. To finish a request or take a reply, it has 10 s, and one
+ * more for each 8 kB. A request has at most 1 MiB, and all requests above 64 KiB share 32 MiB. A
+ * client that exceeds these times or that share is closed.
+ */
 #include "witness/nbd/dialogue.h"
 
 #include <errno.h>

@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * At most 512 clients may be in their handshake, or an eighth of the limit of open files if that is
+ * less. Under a limit on memory, such as MemoryMax, no more of them are allowed than fit into a
+ * quarter of it, but at least 8. Beyond that, the oldest of them is closed.
+ */
 #include "witness/server/handshake_limit.h"
 
 #include <limits.h>

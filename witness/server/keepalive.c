@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A client that is admitted may be idle for any time. TCP probes it after 5 s, and closes it after
+ * 12 s without an answer. For a node with rest_ms, these times are 15 and 22 s.
+ */
 #include "witness/server/keepalive.h"
 
 #include <netinet/in.h>

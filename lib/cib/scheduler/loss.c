@@ -1,4 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * cibsimulate_lose_node() marks the node as fenced in a copy of the CIB. crm_simulate plans one
+ * transition, and graph.c notes the planned starts and promotions in the copy. The scheduler runs
+ * again only if that has changed something and a service is still down, as on a remote node whose
+ * connection must start first. qarb-crm marks the node and reads the transition with the same
+ * functions.
+ */
 #include "cib/scheduler/loss.h"
 
 #include <stdio.h>

@@ -1,5 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Tests the stores of the buckets in a new file, and fits the times to what it measures. */
+/*
+ * Tests the stores of the buckets in a new file, and fits the times to what it measures.
+ *
+ * sync_timeout rises to twelve measured rounds plus the margin, and dead_ms rises if the rounds
+ * need that. If a round takes more than half of interval_ms, that becomes a sixth of dead_ms.
+ */
 #ifndef QARBCTL_CHANGE_EDIT_BUCKET_TIMES_H
 #define QARBCTL_CHANGE_EDIT_BUCKET_TIMES_H
 

@@ -7,7 +7,8 @@
  *                     SIGTERM. Where qarbd cannot serve, it becomes corosync-qdevice with OPTIONs
  *   update            is for an installation or upgrade: a running unit becomes the stand-in
  *   leave             is for the removal of qarb: the unit runs corosync-qdevice again
- *   dropin-gone       is for the removal of qarb-qdevice: the same, unless only qarbd can serve
+ *   dropin-gone       is for the removal of qarb-qdevice: the same, unless only qarbd can serve.
+ *                     Then a unit in /etc/systemd/system replaces the drop-in of that package
  *
  * The messages go to standard output, because the original unit discards standard error.
  */

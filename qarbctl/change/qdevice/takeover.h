@@ -5,6 +5,11 @@
  *
  * The stand-in judges the trial. So it also guards a node that was stopped during the installation,
  * and an installation that is interrupted.
+ *
+ * A node that `qarbctl setup` has already changed has no trial. The trial fails at once if a
+ * certificate is missing or refused, the qnetd is too old, or the node lacks quorum. It fails after
+ * 3 s if qarbd does not run or reports another lasting failure, or after 10 s if Pacemaker was not
+ * running. A node that starts waits 10 s for quorum.
  */
 #ifndef QARBCTL_CHANGE_QDEVICE_TAKEOVER_H
 #define QARBCTL_CHANGE_QDEVICE_TAKEOVER_H

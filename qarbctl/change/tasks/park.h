@@ -4,6 +4,15 @@
  * stopped and masked, but parked: it is restarted, and opens no arbiter. It then votes only because
  * `qarbctl alone` is in force. Like systemd's mask, the file that parks it (sys/parkmark.h)
  * outlasts a reboot. The vote of `alone` does not.
+ *
+ * If the members only hold the vote of an arbiter that has died, the plan says when it runs out.
+ * Members without quorum get it from the new arbiters. The checks do not wait for an arbiter from
+ * which qarbd gets no answer. The command waits until `alone` has ended.
+ *
+ * Maintenance mode is switched on if quorum could be lost for some seconds: with outage_ms 0, or if
+ * qarbd does not run. It also keeps several members with a quorum disk from evicting each other.
+ * With ffsplit and fewer than half of all votes, `alone` stays in force after the change, and the
+ * reload costs quorum for about a second, in maintenance mode. On Proxmox VE that case is refused.
  */
 #ifndef QARBCTL_CHANGE_TASKS_PARK_H
 #define QARBCTL_CHANGE_TASKS_PARK_H

@@ -16,7 +16,7 @@
 #include "rules/timing.h"
 #include "sys/smallfile.h"
 
-/* A file in the state directory. */
+/* A file in the state directory. It says whether sbd covered both nodes when they last met. */
 #define CMAP_PAIR_PEER_FILE "peer"
 
 enum { SYNC_LEAST_MS = 750 }; /* below the shortest timeout of a watchdog */

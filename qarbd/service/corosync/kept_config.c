@@ -3,6 +3,9 @@
  * The keys of the last accepted configuration, for a daemon that is restarted with a refused
  * file. The first line of the file names the corosync process. Each further line has a key, a tab
  * and the value, so that any release can check them by its own rules.
+ *
+ * After a restart of corosync, the file counts only if the cluster's name, nodes, votes and
+ * arbiters are the same. A stop of only qarbd deletes it.
  */
 #include "qarbd/service/service.h"
 

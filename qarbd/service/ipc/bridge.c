@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The service's side of the fence bridge (architecture.md, The fence bridge). It puts
- * the bridge's reports into shared memory and answers with the orders in force.
+ * The service's side of the fence bridge (fence-bridge/README.md). It puts the bridge's reports
+ * into shared memory and answers with the orders in force.
  */
 #include "qarbd/service/ipc/server.h"
 
