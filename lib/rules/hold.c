@@ -58,7 +58,7 @@ static bool vote_is_undecided(const struct hold_facts *f)
 static enum hold_reason hold_with_quorum(const struct hold *h, const struct hold_facts *f)
 {
 	const struct arb_status *s = f->status;
-	bool is_outdated = s->outdated && RULE(an_outdated_node_is_held);
+	bool is_outdated = h->is_outdated && RULE(an_outdated_node_is_held);
 
 	if (s->policy.cold_start == COLD_START_ANY || s->alone)
 		return HOLD_NONE;
@@ -91,5 +91,6 @@ enum hold_reason hold_look(struct hold *h, const struct hold_facts *f)
 	    RULE(the_hold_counts_from_quorum))
 		h->since_ms = f->now_ms;
 	h->ring = s->view.ring;
+	h->is_outdated = s->outdated || (h->is_outdated && RULE(the_hold_remembers_old_data));
 	return s->quorate ? hold_with_quorum(h, f) : HOLD_QUORUM;
 }

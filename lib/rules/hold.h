@@ -31,6 +31,7 @@ struct hold {
 	uint64_t answered_ms; /* the last status of qarbd, or the start */
 	uint64_t since_ms;    /* since when this node has quorum in `ring` */
 	struct ring_id ring;
+	bool is_outdated; /* qarbd has said so. A new one must first find that out again */
 };
 
 /* Whether the others may count this node as held. It must be able to start with them. */

@@ -24,6 +24,7 @@ const struct data_story data_stories[] = {
 		STANDBY_IS_AWAY(40), GETS(STANDBY, LATE, FOR_GOOD), GETS(PRIMARY, NO_POWER, 20), WAIT(600) } },
 	{ "an_outdated_node_is_held", ANY_ARBITER, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, NO_POWER, 20), GETS(PRIMARY, LATE, 500), WAIT(520) } },
+	SEED(the_hold_remembers_old_data, 31001088),
 	{ "a_running_pacemaker_ends_the_hold", ANY_ARBITER, 2, .step = { STANDBY_IS_AWAY(40), WAIT(60) } },
 	{ "a_stopping_pacemaker_is_not_joined", ANY_ARBITER, 2, .step = {
 		GETS(STANDBY, NO_PACEMAKER, 30), WAIT(29), GETS(STANDBY, LATE, 3),
@@ -132,7 +133,7 @@ const struct data_story data_stories[] = {
 	SEED(the_primary_needs_no_last_vote, 524),
 	{ "a_lost_bridge_starts_no_pacemaker", SLOTS, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, NO_POWER, 20), GETS(PRIMARY, LATE, 700), WAIT(100),
-		GETS(STANDBY, NO_BRIDGE, 2), WAIT(620) } },
+		GETS(STANDBY, NO_BRIDGE, 2), WAIT(1), GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(620) } },
 	SEED(a_later_primary_outdates_at_a_boot, 5560),
 	{ "a_decision_ahead_skips_no_cold_start", SLOTS, 2, .step = {
 		GETS(PRIMARY, CUT_OFF, 100), WAIT(60), ALL_LOSE_POWER(200, 10), WAIT(250) } },
