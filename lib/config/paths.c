@@ -157,12 +157,15 @@ bool paths_leads_only_to_guests(const char *interface)
 /* The ports of its guests keep up the carrier of a bridge. */
 bool paths_has_cable(const struct ifaddrs *all, const char *interface)
 {
-	const struct interfaces cards = paths_cards_below(interface);
-	bool works = cards.count == 0;
+	struct interfaces cards;
 
+	if (!paths_has_carrier(all, interface))
+		return false;
+	cards = paths_cards_below(interface);
 	for (uint32_t i = 0; i < cards.count; i++)
-		works |= paths_has_carrier(all, cards.name[i]);
-	return works && paths_has_carrier(all, interface);
+		if (paths_has_carrier(all, cards.name[i]))
+			return true;
+	return cards.count == 0;
 }
 
 /* returns: whether there is a route. */
