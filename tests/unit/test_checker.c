@@ -333,6 +333,20 @@ static void an_overdue_run_counts_as_failed_until_it_ends(void **)
 	assert_true(published().fit && !published().reversed);
 }
 
+/* A direct cable also loses its carrier when the other node dies. */
+static void beside_a_gateway_the_cables_count_only_with_a_service_address(void **)
+{
+	add("gateway", "false", PATIENCE_MS);
+	h.holder_stays = true;
+	checker_take(&c, &h, clock_now_ms());
+	c.cables.links_down = true;
+	RUN_UNTIL(published().known);
+	assert_false(published().links_down);
+	c.cables.addresses.count = 1;
+	run(5);
+	assert_true(published().links_down);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -347,6 +361,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(ten_checks_that_hang_hold_up_nothing, start, end),
 		cmocka_unit_test_setup_teardown(a_reload_goes_on_with_what_is_the_same, start, end),
 		cmocka_unit_test_setup_teardown(without_checks_a_node_is_fit_again, start, end),
+		cmocka_unit_test_setup_teardown(
+			beside_a_gateway_the_cables_count_only_with_a_service_address, start, end),
 		cmocka_unit_test_setup_teardown(tko_hides_no_failure_from_a_split, start, end),
 		cmocka_unit_test_setup_teardown(one_lost_packet_decides_no_split, start, end),
 		cmocka_unit_test_setup_teardown(a_run_from_before_the_split_is_replaced, start,
