@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Warns of a value of the key gateway that was probably not meant as a host. Released versions
- * accept such values, so they cannot be refused. */
+/* Warns of a value of the key gateway that is probably a mistake. Released versions accept such
+ * values, so they cannot be refused. */
 #include <arpa/inet.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
 #include "base/util.h"
+#include "config/harm.h"
 #include "config/parser.h"
 #include "model/gateway.h"
 
@@ -50,6 +51,12 @@ void config_warn_gateway(struct config_parser *p)
 	     host = strtok_r(nullptr, " ,", &rest)) {
 		if (strncmp(host, GATEWAY_LINK, strlen(GATEWAY_LINK)) == 0)
 			host += strlen(GATEWAY_LINK);
+		else if (harm_is_node(p->items, host))
+			config_complain(
+				p, KEY_gateway,
+				"'%s' is a node of the cluster and always answers itself, so "
+				"it can win a split without a cable; name a router",
+				host);
 		if (is_switch(host))
 			config_complain(p, KEY_gateway,
 					"'%s' is taken for the name of a host; write auto in small "

@@ -58,8 +58,7 @@ static bool harm_same_host(const char *a, const char *b)
 	       (memchr(a, '.', length) == nullptr && (a[length] == '.' || b[length] == '.'));
 }
 
-/* Only the texts are compared: the daemon must not wait for the name service here. */
-static bool harm_is_node(const struct config_items *items, const char *host)
+bool harm_is_node(const struct config_items *items, const char *host)
 {
 	for (const struct config_item *i = items->item; i < items->item + items->count; i++)
 		if ((fnmatch("nodelist.node.*.name", i->key, 0) == 0 ||

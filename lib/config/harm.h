@@ -29,5 +29,8 @@ struct harm {
 bool harm_find(enum harm_id id, const struct harm_facts *facts, struct harm *harm);
 /* Add a line if they have. */
 void harm_warn(enum harm_id id, const struct harm_facts *facts, struct config_problems *warnings);
+/* Is host the name or an address of a node? Only the texts are compared: the daemon must not wait
+ * for the name service here. */
+bool harm_is_node(const struct config_items *items, const char *host);
 
 #endif
