@@ -10,7 +10,8 @@
 enum {
 	KNET_TICK_MS = 200, /* knet pings only on the ticks of one thread */
 	KNET_DEFAULT_PONGS = 2,
-	KNET_QUICK_TIMEOUT_MS = 500, /* at least, so that one lost ping takes no link down */
+	KNET_QUICK_TIMEOUT_MS = 500,	/* at least, so that one lost ping takes no link down */
+	KNET_PATIENT_TIMEOUT_MS = 1500, /* so many pings are hardly ever lost in a row */
 };
 
 uint32_t knet_links(const struct config_items *items)
@@ -49,6 +50,16 @@ struct knet_timers knet_quick_timers(uint32_t token_ms)
 	return (struct knet_timers){ .interval_ms = KNET_TICK_MS,
 				     .timeout_ms = max_u32(token_ms / 2, KNET_QUICK_TIMEOUT_MS),
 				     .pong_count = 1 };
+}
+
+/* Giving up the only link gains nothing: totem then waits for two answers, and knet searches for
+ * the MTU again. A link that is added later still takes over before the consensus expires. */
+struct knet_timers knet_only_link_timers(uint32_t token_ms)
+{
+	struct knet_timers timers = knet_quick_timers(token_ms);
+
+	timers.timeout_ms = max_u32(timers.timeout_ms, min_u32(token_ms, KNET_PATIENT_TIMEOUT_MS));
+	return timers;
 }
 
 /* A link comes up with one answer more than pong_count says. */

@@ -146,7 +146,10 @@ static void timing_set_links(struct conf *f)
 
 	/* With more than two nodes, totem's token is longer than the key says. */
 	(void)config_totem(&f->items, &c, &ignored);
-	timers = knet_quick_timers(c.policy.token_ms);
+	if (__builtin_popcount(links) == 1)
+		timers = knet_only_link_timers(c.policy.token_ms);
+	else
+		timers = knet_quick_timers(c.policy.token_ms);
 	for (uint32_t link = 0; link < CONFIG_LINKS_MAX; link++) {
 		if ((links & 1U << link) == 0)
 			continue;

@@ -56,7 +56,7 @@ static void undo_takes_back_the_timers_and_the_delay(void **)
 		demand(apply("--tolerate=3") == 0 && said("transition-delay to 250ms"));
 		demand(said("totem.interface.0.knet_ping_timeout"));
 		demand(strstr(mock->node[1].loaded, "token: 1750\n") != nullptr);
-		demand(strstr(mock->node[1].loaded, "knet_ping_timeout: 875\n") != nullptr);
+		demand(strstr(mock->node[1].loaded, "knet_ping_timeout: 1500\n") != nullptr);
 		demand(strcmp(mock->delay, "250ms") == 0);
 		demand(apply("--tolerate=3") == 0 && said("Nothing to do"));
 		demand(undo() == 0 && said("remove Pacemaker's transition-delay"));

@@ -121,10 +121,34 @@ static void what_is_asked_for_is_tolerated(void **)
 	write_conf(CLUSTER("", ""));
 	assert_int_equal(timing("--tolerate=4"), 0);
 	prints("  token: 2750\n");
-	prints("totem.interface.0.knet_ping_timeout becomes 1375");
 	write_conf(CLUSTER(" transport: udpu\n", ""));
 	assert_int_equal(timing("--tolerate=4"), 0);
 	assert_null(strstr(out, "knet"));
+}
+
+static void an_only_link_outlasts_more_lost_pings_than_one_of_two(void **)
+{
+	static const char two_links[] =
+		"totem {\n version: 2\n cluster_name: demo\n}\nnodelist {\n"
+		" node {\n  nodeid: 1\n  name: a\n  ring0_addr: a0\n  ring1_addr: a1\n }\n"
+		" node {\n  nodeid: 2\n  name: b\n  ring0_addr: b0\n  ring1_addr: b1\n }\n}\n";
+	static const struct {
+		const char *token, *one, *two;
+	} rows[] = {
+		{ "400", "timeout becomes 500.", "timeout becomes 500." },
+		{ "1000", "timeout becomes 1000.", "timeout becomes 500." },
+		{ "1750", "timeout becomes 1500.", "timeout becomes 875." },
+		{ "10000", "timeout becomes 5000.", "timeout becomes 5000." },
+	};
+
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		write_conf(CLUSTER("", ""));
+		assert_int_equal(timing("--token", rows[i].token), 0);
+		prints(rows[i].one);
+		write_conf(two_links);
+		assert_int_equal(timing("--token", rows[i].token), 0);
+		prints(rows[i].two);
+	}
 }
 
 /* With token 1000, knet's own timers lose the ring in a cut of 0.9 s. */
@@ -295,6 +319,7 @@ int main(void)
 		cmocka_unit_test(no_promise_exceeds_what_was_measured),
 		cmocka_unit_test(each_profile_says_what_it_gives),
 		cmocka_unit_test(what_is_asked_for_is_tolerated),
+		cmocka_unit_test(an_only_link_outlasts_more_lost_pings_than_one_of_two),
 		cmocka_unit_test(the_slowest_link_counts),
 		cmocka_unit_test(a_suggestion_has_all_keys_to_write_and_to_remove),
 		cmocka_unit_test(the_present_configuration_has_the_same_lines),
