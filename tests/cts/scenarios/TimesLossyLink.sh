@@ -5,8 +5,6 @@
 SCENARIO_TEXT="With the times of qarbctl timing --tolerate=1.5, a link that loses a fifth of its packets for 90 s does not split the ring"
 LAB_TOLERATE=1.5
 LAB_LOSS=20
-# No timer helps if lost probes make knet discover an MTU that is too small (corosync.md).
-LAB_TOTEM="    knet_mtu: 1400"
 
 scenario()
 {
