@@ -38,9 +38,18 @@ extern char *local_output;
 /* returns: the status until the next call, or nullptr unless qarbd runs and has a configuration. */
 const struct ipc_status *local_ask_qarbd(void);
 
+/* ---- local_files.c: a function that returns bool has printed the reason for a failure */
+
 /* Replace a file durably. Unless mode is 0600, an existing file keeps its links, owner, group and
- * mode. That is atomic unless the file has hard links.
- * returns: whether it was written; the reason was printed. */
+ * mode. That is atomic unless the file has hard links. */
 bool local_write(const char *path, const char *text, unsigned int mode);
+/* Remove a file, or a directory with all that it holds. Neither needs to exist. */
+bool local_remove(const char *path);
+bool local_remove_directory(const char *path);
+/* Create a directory and its parent, unless they exist.  in: mode, for the directory only. */
+bool local_make_directory(const char *path, unsigned int mode);
+/* returns: the paths that match, ended by nullptr, until the next call. If a directory exists but
+ * cannot be read, the program ends. */
+char *const *local_find(const char *pattern);
 
 #endif

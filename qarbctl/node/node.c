@@ -3,7 +3,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "base/number.h"
 #include "config/corosync_conf.h"
@@ -116,7 +115,7 @@ bool node_mark(const char *path, bool present)
 {
 	if (present)
 		return local_write(path, "", 0600);
-	return access(path, F_OK) != 0 || LOCAL_RUN("rm", "-f", path);
+	return local_remove(path);
 }
 
 char *node_load(const char *path)
@@ -127,6 +126,22 @@ char *node_load(const char *path)
 
 	if (corosync_conf_load(path, &text, &size, error, sizeof(error)) == RC_OK)
 		text[size] = 0;
+	return text;
+}
+
+char *node_load_or_fail(const char *path)
+{
+	char error[CONFIG_LINE_SIZE];
+	char *text;
+	size_t size;
+	enum rc rc = corosync_conf_load(path, &text, &size, error, sizeof(error));
+
+	if (rc == RC_NOTFOUND)
+		return nullptr;
+	if (rc != RC_OK)
+		COMMAND_FAIL(rc == RC_REFUSED ? COMMAND_NOT_PERMITTED : COMMAND_FAILED, "%s",
+			     error);
+	text[size] = 0;
 	return text;
 }
 

@@ -3,6 +3,9 @@
 #ifndef QARB_TESTS_FIXTURE_CHANGE_PROGRAMS_H
 #define QARB_TESTS_FIXTURE_CHANGE_PROGRAMS_H
 
+#include <errno.h>
+#include <fnmatch.h>
+
 #include "cib/addresses.h"
 #include "sys/parkmark.h"
 #include "config/corosync_conf.h"
@@ -14,6 +17,13 @@ enum rc __wrap_corosync_conf_load(const char *path, char **text, size_t *size, c
 				  size_t n);
 bool __wrap_local_write(const char *path, const char *text, unsigned int mode);
 bool __real_local_write(const char *path, const char *text, unsigned int mode);
+bool __wrap_local_remove(const char *path);
+[[gnu::alias("__wrap_local_remove")]]
+bool __wrap_local_remove_directory(const char *path);
+bool __wrap_local_make_directory(const char *path, unsigned int mode);
+char *const *__wrap_local_find(const char *pattern);
+int __real_rmdir(const char *path);
+int __wrap_rmdir(const char *path);
 int __wrap_access(const char *path, int mode);
 const char *__wrap_writable_why_not(const char *path);
 
@@ -60,11 +70,6 @@ static inline void mock_program(const char *const argv[])
 		*(strcmp(argv[2], "maintenance-mode") == 0
 			  ? &mock->maintenance
 			  : &mock->mark) = strcmp(argv[3], "--update") == 0;
-	for (int i = 0; i < MOCK_FILES && strcmp(argv[0], "rm") == 0; i++)
-		if (strncmp(n->file[i].path, argv[2], strlen(argv[2])) == 0)
-			memset(&n->file[i], 0, sizeof(n->file[i]));
-	if (strcmp(argv[0], "cp") == 0)
-		mock_put(mock_here, argv[2], mock_text(mock_here, argv[1]));
 	if (strcmp(argv[0], "timeout") == 0 && strcmp(argv[2], "pcs") == 0 && !mock->lost)
 		mock_put(1 - mock_here, CTL_CONFIG, mock_text(mock_here, CTL_CONFIG));
 	if (strcmp(argv[0], "corosync-cfgtool") == 0 && mock->reloads < 2)
@@ -81,19 +86,6 @@ void __wrap_service_addresses_read(const char *path, struct service_addresses *a
 void __wrap_service_addresses_read(const char *, struct service_addresses *all)
 {
 	all->count = mock->no_address ? 0 : 1;
-}
-
-static inline int mock_list(const char *directory, char **output)
-{
-	const char *names = "";
-
-	for (int i = 0; i < MOCK_FILES; i++) {
-		const char *path = mock->node[mock_here].file[i].path;
-
-		if (strncmp(path, directory, strlen(directory)) == 0)
-			names = text_make("%s%s\n", names, path + strlen(directory) + 1);
-	}
-	return mock_answer(output, names, 0);
 }
 
 static inline int mock_cmap(char **output)
@@ -121,9 +113,6 @@ static inline int mock_attempt(const char *const argv[], const char *line, char 
 	if (mock_begins(line, n->fails))
 		return mock_answer(output, "one line\nanother line\n", 1);
 	*output = strdup("planted");
-	if (strcmp(argv[0], "cp") == 0 &&
-	    (mock_text(mock_here, argv[1]) == nullptr || mock_is_frozen(argv[2])))
-		return 1;
 	if (!mock_change(line))
 		return 1;
 	mock_program(argv);
@@ -172,10 +161,14 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		return mock_call(argv, o, output);
 	if (strcmp(argv[0], "ssh") == 0)
 		return mock_ssh(argv, o, output);
-	if (strcmp(argv[0], "ls") == 0)
-		return mock_list(argv[1], output);
 	for (int i = 0; argv[i] != nullptr; i++)
 		(void)snprintf(line + strlen(line), sizeof(line) - strlen(line), "%s ", argv[i]);
+	if (mock_begins(line, mock->node[mock_here].silent)) {
+		/* Elsewhere the mock does without systemd's directory, which saves the rehearsal.
+		 */
+		mock_put(mock_here, UNIT_RUNTIME, "");
+		return mock_answer(output, "Connection timed out\n", 1);
+	}
 	for (size_t i = 0; i < ARRAY_SIZE(queries); i++)
 		if (strncmp(line, queries[i].line, strlen(queries[i].line)) == 0) {
 			*output = strdup(queries[i].answer);
@@ -193,6 +186,11 @@ enum rc __wrap_corosync_conf_load(const char *path, char **text, size_t *size, c
 
 	if (strcmp(path, "/proc/7/comm") == 0)
 		found = "corosync-qdevic\n";
+	if (found != nullptr && mock_begins(path, mock->node[mock_here].unreadable)) {
+		(void)snprintf(error, n, "%s: %s", path, strerror(EIO));
+		*text = nullptr;
+		return RC_IO;
+	}
 	(void)snprintf(error, n, "%s: not found", path);
 	*text = found != nullptr ? strdup(found) : nullptr;
 	*size = found != nullptr ? strlen(found) : 0;
@@ -219,6 +217,51 @@ bool __wrap_local_write(const char *path, const char *text, unsigned int mode)
 			mock_put(n, CTL_CONFIG, text);
 	}
 	return true;
+}
+
+bool __wrap_local_remove(const char *path)
+{
+	struct mock_node *n = &mock->node[mock_here];
+	const char *line = text_make("remove %s", path);
+	bool found = false;
+
+	for (int i = 0; i < MOCK_FILES; i++)
+		found |= mock_begins(n->file[i].path, path);
+	if (!found)
+		return true;
+	if (mock_begins(line, n->revives_at))
+		mock_systemctl(n, "start", QDEVICE);
+	if (!mock_change(line))
+		return false;
+	for (int i = 0; i < MOCK_FILES; i++)
+		if (mock_begins(n->file[i].path, path))
+			n->file[i] = (struct mock_file){};
+	mock_audit();
+	return true;
+}
+
+bool __wrap_local_make_directory(const char *path, unsigned int)
+{
+	return mock_change(text_make("create %s", path));
+}
+
+char *const *__wrap_local_find(const char *pattern)
+{
+	static char *found[MOCK_FILES + 1];
+	struct mock_file *file = mock->node[mock_here].file;
+	size_t count = 0;
+
+	for (int i = 0; i < MOCK_FILES; i++)
+		if (fnmatch(pattern, file[i].path, FNM_PATHNAME) == 0)
+			found[count++] = file[i].path;
+	found[count] = nullptr;
+	return found;
+}
+
+/* The mock has no empty directories. */
+int __wrap_rmdir(const char *)
+{
+	return 0;
 }
 
 int __wrap_access(const char *path, int)

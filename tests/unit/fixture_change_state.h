@@ -52,6 +52,8 @@ struct mock_node {
 	bool failed;		/* the unit qarbd */
 	const char *frozen;	/* no path that begins so can be written */
 	bool freezes_late;	/* that begins with the first change */
+	const char *unreadable; /* each path that begins so */
+	const char *silent;	/* each question that begins so gets no answer */
 	const char *fails;	/* each command that begins so */
 	const char *revives_at; /* before such a command, something starts corosync-qdevice */
 	uint32_t logins;	/* at any witness */

@@ -229,7 +229,7 @@ static void an_undo_stops_qarbd_only_in_maintenance_mode(void **)
 	int at;
 
 	begin(one_witness);
-	at = find_change("node2: rm");
+	at = find_change("node2: remove");
 	begin(one_witness);
 	kill_at(at);
 	demand(!mock->maintenance);
@@ -259,9 +259,9 @@ static void a_second_run_also_goes_back_when_a_node_is_lost(void **)
 	at = find_change("node1: " CTL_CONFIG);
 	begin(two_node);
 	kill_at(at);
-	/* The second run neither removes old files nor installs keys. */
+	/* The second run installs no keys. */
 	mock->fault = FAULT_NODE_LOST;
-	mock->fault_at = mock->changes + at - 8;
+	mock->fault_at = mock->changes + at - 6;
 	demand(setup("--yes", "witness:w3") == 1 && said("[3/") && !said("[6/"));
 	demand(!mock->node[0].masked && strcmp(mock->node[0].loaded, two_node) == 0);
 }

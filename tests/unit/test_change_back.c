@@ -110,7 +110,7 @@ static void a_file_keeps_its_links_owner_and_group(void **)
 	(void)unlink(file);
 	(void)unlink(soft);
 	(void)unlink(hard);
-	(void)rmdir(directory);
+	(void)__real_rmdir(directory);
 	assert_true(good);
 	assert_int_equal(after.st_uid, before.st_uid);
 	assert_int_equal(after.st_gid, before.st_gid);

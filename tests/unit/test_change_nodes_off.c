@@ -192,7 +192,7 @@ static void proxmox_gets_the_file_when_the_votes_are_returned(void **)
 	mock_put(0, MOCK_PVE, one_witness);
 	demand(replace() == COMMAND_DONE && has_usual_votes());
 	demand(strcmp(mock_text(0, MOCK_PVE), mock->node[0].loaded) == 0);
-	demand(strstr(mock->log, MOCK_PVE) > strstr(mock->log, "rm -f " PARKMARK));
+	demand(strstr(mock->log, MOCK_PVE) > strstr(mock->log, "remove " PARKMARK));
 }
 
 static void sync_brings_the_node_up_to_date_and_never_spreads_the_old_file(void **)
@@ -300,7 +300,7 @@ static void begin_with_dead_witness(void)
 
 static void the_plan_of_an_undo_warns_of_a_dead_arbiter(void **)
 {
-	kill_after(begin_with_dead_witness, "rm -f " PARKMARK);
+	kill_after(begin_with_dead_witness, "remove " PARKMARK);
 	demand(undo() == COMMAND_DONE && said("Left out: node2") && said("can lose quorum"));
 }
 

@@ -183,7 +183,7 @@ static void a_device_that_is_started_again_ends_a_move(void **)
 
 static void with_a_qnetd_such_a_device_is_stopped_again(void **)
 {
-	static const char *const commands[] = { "systemctl mask", "rm -f " UNIT_DROPIN };
+	static const char *const commands[] = { "systemctl mask", "remove " UNIT_DROPIN };
 
 	for (size_t i = 0; i < ARRAY_SIZE(commands); i++) {
 		mock_reset(pair);

@@ -11,6 +11,7 @@
 #include "qarbctl/shared/quorumstate.h"
 #include "qarbctl/status/text.h"
 #include "sys/clock.h"
+#include "sys/smallfile.h"
 
 #define TAKEOVER_AGAIN "To try again, run this on this node while both are up: qarbctl setup"
 #define TAKEOVER_NEEDED "this node needs the device's vote now"
@@ -93,7 +94,8 @@ bool takeover_try(const char *text)
 	node_parse_as(&job.after, text, true);
 	job.flags = (struct job_flags){ .pause = true, .new_taken = true };
 	why = takeover_why_not_now(&job);
-	if (why == nullptr && !LOCAL_RUN("install", "-D", "-m", "600", "/dev/null", UNIT_TRIAL))
+	if (why == nullptr &&
+	    !(local_make_directory(STATE_DIR, 0755) && node_mark(UNIT_TRIAL, true)))
 		why = UNIT_TRIAL " cannot be written";
 	if (why != nullptr) {
 		takeover_decline(why);

@@ -79,11 +79,12 @@ static const char *saved_path(const char *kind, uint32_t arbiter)
 
 static bool save_key(const char *path, const char *copy)
 {
-	if (access(copy, F_OK) == 0)
+	const char *old;
+
+	if (node_load_or_fail(copy) != nullptr)
 		return true; /* An earlier run has saved it. */
-	if (LOCAL_ASK("cp", path, copy))
-		return true;
-	return local_write(copy, "", 0600);
+	old = node_load_or_fail(path);
+	return local_write(copy, old != nullptr ? old : "", 0600);
 }
 
 static bool install_file(const char *path, const char *copy, const char *text)
@@ -95,7 +96,7 @@ static bool install_key(const struct job *job, uint32_t arbiter)
 {
 	const char *dir = access_ops_of(job->after.config.arbiter[arbiter].device)->key_dir;
 
-	if (dir == nullptr || !LOCAL_RUN("mkdir", "-p", "-m", "700", dir))
+	if (dir == nullptr || !local_make_directory(dir, 0700))
 		return false;
 	if (job->ca[arbiter] != nullptr &&
 	    !install_file(ca_path(job, arbiter), saved_path("ca", arbiter), job->ca[arbiter]))
@@ -114,13 +115,13 @@ static bool file_has(const char *path, const char *text)
 
 static bool restore_file(const char *path, const char *copy)
 {
-	const char *old = node_load(copy);
+	const char *old = node_load_or_fail(copy);
 
 	if (old == nullptr)
 		return true; /* The file was not replaced. */
 	if (old[0] == 0)
-		return LOCAL_RUN("rm", "-f", path);
-	return file_has(path, old) || LOCAL_RUN("cp", copy, path);
+		return local_remove(path);
+	return file_has(path, old) || local_write(path, old, 0600);
 }
 
 static bool restore_key(const struct job *job, uint32_t arbiter)
@@ -155,7 +156,7 @@ bool task_record(const struct job *job)
 
 bool task_forget(const struct job *)
 {
-	return LOCAL_RUN("rm", "-rf", NODE_SAVED);
+	return local_remove_directory(NODE_SAVED);
 }
 
 static bool save_absent_nodes(const struct job *job)
@@ -171,7 +172,7 @@ bool task_save(const struct job *job)
 {
 	if (!job->flags.resumed && !task_forget(job))
 		return false;
-	if (!LOCAL_RUN("mkdir", "-p", "-m", "700", NODE_SAVED))
+	if (!local_make_directory(NODE_SAVED, 0700))
 		return false;
 	if (job->flags.reverts && !local_write(NODE_SAVED_REVERTS, "", 0600))
 		return false;

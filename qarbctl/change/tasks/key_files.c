@@ -54,6 +54,6 @@ void key_files_return(void)
 	if (borrowed == nullptr)
 		return;
 	access_use_keys(nullptr);
-	(void)LOCAL_RUN("rm", "-rf", borrowed);
+	(void)local_remove_directory(borrowed);
 	borrowed = nullptr;
 }

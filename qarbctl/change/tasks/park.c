@@ -93,7 +93,7 @@ bool park_end(const struct job *job)
 	if (job->flags.back)
 		park_keep_quorum(job);
 	park_await_grace();
-	return LOCAL_RUN("rm", "-f", PARKMARK) && LOCAL_RUN("systemctl", "restart", "qarbd");
+	return local_remove(PARKMARK) && LOCAL_RUN("systemctl", "restart", "qarbd");
 }
 
 /* Wait until `qarbctl alone` has ended, or the next command would assume that the administrator ran

@@ -7,7 +7,7 @@
 
 #include "qarbctl/change/edit/device.h"
 
-#define HISTORY_COPY "corosync.conf."
+#define HISTORY_COPY HISTORY "/corosync.conf."
 
 /* returns: a path that has the time in UTC, and that no other text has. */
 static const char *dated_path(const char *text)
@@ -19,9 +19,9 @@ static const char *dated_path(const char *text)
 
 	if (gmtime_r(&now, &tm) != nullptr)
 		(void)strftime(date, sizeof(date), "%Y-%m-%dT%H%M%SZ", &tm);
-	path = text_make(HISTORY "/" HISTORY_COPY "%s", date);
+	path = text_make(HISTORY_COPY "%s", date);
 	for (uint32_t n = 2; (other = node_load(path)) != nullptr && strcmp(other, text) != 0; n++)
-		path = text_make(HISTORY "/" HISTORY_COPY "%s.%u", date, n);
+		path = text_make(HISTORY_COPY "%s.%u", date, n);
 	return path;
 }
 
@@ -56,10 +56,10 @@ struct past_changes_change past_changes_find(enum past_changes_kind kind)
 	};
 }
 
-static bool copy_has_arbiter(const char *name, const char *word)
+static bool copy_has_arbiter(const char *path, const char *word)
 {
 	static struct node_file copy;
-	char *text = node_load_conf(text_make(HISTORY "/%s", name));
+	char *text = node_load_conf(path);
 
 	if (text == nullptr)
 		return false;
@@ -70,24 +70,22 @@ static bool copy_has_arbiter(const char *name, const char *word)
 
 bool past_changes_had_arbiter(const char *word)
 {
-	char *rest = LOCAL_ASK("ls", HISTORY) ? local_output : nullptr;
-
-	for (const char *name; (name = strsep(&rest, "\n")) != nullptr;)
-		if (strncmp(name, HISTORY_COPY, strlen(HISTORY_COPY)) == 0 &&
-		    copy_has_arbiter(name, word))
+	for (char *const *path = local_find(HISTORY_COPY "*"); *path != nullptr; path++)
+		if (copy_has_arbiter(*path, word))
 			return true;
 	return false;
 }
 
 static bool past_changes_forget(enum past_changes_kind kind)
 {
-	return LOCAL_RUN("rm", "-rf", past_changes_directory(kind));
+	return local_remove_directory(past_changes_directory(kind));
 }
 
 /* An interruption must not leave the files of two changes together. */
 static bool past_changes_keep(enum past_changes_kind kind, const struct job *job)
 {
-	return past_changes_forget(kind) && LOCAL_RUN("mkdir", past_changes_directory(kind)) &&
+	return past_changes_forget(kind) &&
+	       local_make_directory(past_changes_directory(kind), 0700) &&
 	       node_mark(past_changes_path(kind, "before.taken"), job->flags.old_taken) &&
 	       node_mark(past_changes_path(kind, "after.taken"), job->flags.new_taken) &&
 	       node_mark(past_changes_path(kind, "added-delay"), job->flags.adds_delay) &&
@@ -112,7 +110,7 @@ bool past_changes_add(const struct job *job)
 
 	if (node_same(old, job->after.text) && job->before.device == job->after.device)
 		return true;
-	if (!LOCAL_RUN("mkdir", "-p", "-m", "700", HISTORY))
+	if (!local_make_directory(HISTORY, 0700))
 		return false;
 	if (!job_keeps_file(job) && !local_write(dated_path(old), old, 0600))
 		return false;
