@@ -145,17 +145,26 @@ char *node_load_or_fail(const char *path)
 	return text;
 }
 
-char *node_load_conf(const char *path)
+static char *node_keep_if_conf(char *text)
 {
 	static struct config_items items;
 	char error[CONFIG_LINE_SIZE];
-	char *text = node_load(path);
 
 	if (text == nullptr ||
 	    corosync_conf_parse(text, strlen(text), &items, error, sizeof(error)) == RC_OK)
 		return text;
 	free(text);
 	return nullptr;
+}
+
+char *node_load_conf(const char *path)
+{
+	return node_keep_if_conf(node_load(path));
+}
+
+char *node_load_conf_or_fail(const char *path)
+{
+	return node_keep_if_conf(node_load_or_fail(path));
 }
 
 /* returns: whether the file has a version that can be raised. */

@@ -28,14 +28,24 @@ void outdated_parse(const char *text, struct members *nodes)
 	}
 }
 
-bool outdated_load(const char *path, struct members *nodes)
+/* in: text, which is freed; or nullptr.  returns: whether there was a text. */
+static bool outdated_take(char *text, struct members *nodes)
 {
-	char *text = node_load(path);
 	bool found = text != nullptr;
 
 	outdated_parse(found ? text : "", nodes);
 	free(text);
 	return found;
+}
+
+bool outdated_load(const char *path, struct members *nodes)
+{
+	return outdated_take(node_load_or_fail(path), nodes);
+}
+
+bool outdated_try_load(const char *path, struct members *nodes)
+{
+	return outdated_take(node_load(path), nodes);
 }
 
 bool outdated_save(const char *path, const struct members *nodes)

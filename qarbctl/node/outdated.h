@@ -12,8 +12,11 @@
 /* Those of them whose arbiters could not be retired. */
 #define OUTDATED_UNRETIRED "/var/lib/qarb/outdated-unretired"
 
-/* out: nodes, empty without the file.  returns: whether the file can be read. */
+/* out: nodes, empty without the file.  returns: whether the file exists. If it cannot be read, the
+ * program ends. */
 bool outdated_load(const char *path, struct members *nodes);
+/* For a report: a file that cannot be read counts as missing. */
+bool outdated_try_load(const char *path, struct members *nodes);
 /* returns: whether the file was written; the reason was printed. */
 bool outdated_save(const char *path, const struct members *nodes);
 

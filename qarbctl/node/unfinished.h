@@ -13,6 +13,9 @@ struct unfinished unfinished_find(void);
 /* Whether this node has a change that can be finished or undone. It prints nothing, and is false
  * if the files cannot be read. */
 bool unfinished_exists(void);
+/* End the program if a saved file exists but cannot be read. The other functions would find no
+ * change, and a new one would replace the files. */
+void unfinished_require_readable(void);
 /* Whether there is such a change, and qarbd has the same arbiters before and after it. */
 bool unfinished_keeps_the_arbiters(void);
 

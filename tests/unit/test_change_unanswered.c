@@ -33,11 +33,54 @@ static void a_copy_that_cannot_be_read_is_kept_for_the_next_undo(void **)
 	demand(run(undo, "--yes") == COMMAND_DONE && has_earlier_key());
 }
 
+static bool is_refused(int code, const char *why)
+{
+	return code == COMMAND_FAILED && said(why) && mock->changes == 0;
+}
+
+static void saved_files_that_cannot_be_read_are_not_replaced(void **)
+{
+	begin(qdevice);
+	put_everywhere(NODE_SAVED_OLD, qdevice);
+	put_everywhere(NODE_SAVED_NEW, one_witness);
+	mock->node[0].unreadable = NODE_SAVED_NEW;
+	demand(is_refused(move(), NODE_SAVED_NEW ": Input/output error"));
+}
+
+static void remove_does_not_drop_a_device_that_its_history_may_have(void **)
+{
+	begin(qdevice);
+	demand(move() == COMMAND_DONE);
+	mock->changes = 0;
+	mock->node[0].unreadable = mock->node[1].unreadable = HISTORY;
+	demand(is_refused(run(remove, "--yes"), "Input/output error"));
+}
+
+static void the_file_of_proxmox_is_not_passed_over(void **)
+{
+	begin(two_node);
+	put_everywhere(MOCK_PVE, two_node);
+	mock->node[0].unreadable = MOCK_PVE;
+	demand(is_refused(move(), MOCK_PVE ": Input/output error"));
+}
+
+static void a_list_of_outdated_nodes_is_not_taken_for_empty(void **)
+{
+	begin(one_witness);
+	mock_put(1, OUTDATED, "1\n");
+	mock->node[1].unreadable = OUTDATED;
+	demand(move() == COMMAND_FAILED && said(OUTDATED ": Input/output error"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_key_that_cannot_be_copied_stays),
 		cmocka_unit_test(a_copy_that_cannot_be_read_is_kept_for_the_next_undo),
+		cmocka_unit_test(saved_files_that_cannot_be_read_are_not_replaced),
+		cmocka_unit_test(remove_does_not_drop_a_device_that_its_history_may_have),
+		cmocka_unit_test(the_file_of_proxmox_is_not_passed_over),
+		cmocka_unit_test(a_list_of_outdated_nodes_is_not_taken_for_empty),
 	};
 
 	return cmocka_run_group_tests(tests, nullptr, nullptr);

@@ -13,9 +13,9 @@ enum { OLD = 0, NEW = 1, NODE3 = 2 };
 
 static bool has_lists; /* the node that is asked took part in the change */
 
-bool __wrap_outdated_load(const char *path, struct members *nodes);
+bool __wrap_outdated_try_load(const char *path, struct members *nodes);
 
-bool __wrap_outdated_load(const char *, struct members *nodes)
+bool __wrap_outdated_try_load(const char *, struct members *nodes)
 {
 	*nodes = has_lists ? (struct members){ 1, { 3 } } : (struct members){};
 	return has_lists;

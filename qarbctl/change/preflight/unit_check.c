@@ -107,7 +107,7 @@ static void refuse_stray_qdevice(void)
 
 static bool sets_program(const char *path)
 {
-	char *rest = node_load(path);
+	char *rest = node_load_or_fail(path);
 
 	for (char *line; (line = strsep(&rest, "\n")) != nullptr;) {
 		line += strspn(line, " \t");

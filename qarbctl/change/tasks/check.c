@@ -118,7 +118,7 @@ static const char *foreign_file(const struct job *job)
 {
 	const char *present = job->flags.others_off ? node_load_conf(CTL_CONFIG)
 						    : node_load(CTL_CONFIG);
-	const char *pve = node_load(NODE_PVE_CONFIG);
+	const char *pve = node_load_or_fail(NODE_PVE_CONFIG);
 
 	if (!is_old_or_new(job, present))
 		return CTL_CONFIG;

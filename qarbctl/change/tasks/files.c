@@ -211,7 +211,7 @@ static bool write_config(const struct job *job, const char *text)
 
 bool task_publish(const struct job *job)
 {
-	const char *goal = job_goal(job)->text, *pve = node_load(NODE_PVE_CONFIG);
+	const char *goal = job_goal(job)->text, *pve = node_load_or_fail(NODE_PVE_CONFIG);
 
 	/* The tools would wait for the missing nodes, and Proxmox needs quorum. */
 	if (job->flags.others_off)

@@ -171,7 +171,7 @@ bool task_reinstate(const struct job *job)
 
 bool task_publish_late(const struct job *job)
 {
-	const char *goal = job_goal(job)->text, *pve = node_load(NODE_PVE_CONFIG);
+	const char *goal = job_goal(job)->text, *pve = node_load_or_fail(NODE_PVE_CONFIG);
 
 	if (pve == nullptr || node_same(pve, goal))
 		return true;
@@ -181,7 +181,7 @@ bool task_publish_late(const struct job *job)
 static bool record_missed_change(const struct job *job)
 {
 	static struct job missed;
-	const char *present = node_load_conf(CTL_CONFIG);
+	const char *present = node_load_conf_or_fail(CTL_CONFIG);
 
 	if (present == nullptr || node_same(present, job->after.text))
 		return true;

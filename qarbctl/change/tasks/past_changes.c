@@ -20,7 +20,8 @@ static const char *dated_path(const char *text)
 	if (gmtime_r(&now, &tm) != nullptr)
 		(void)strftime(date, sizeof(date), "%Y-%m-%dT%H%M%SZ", &tm);
 	path = text_make(HISTORY_COPY "%s", date);
-	for (uint32_t n = 2; (other = node_load(path)) != nullptr && strcmp(other, text) != 0; n++)
+	for (uint32_t n = 2;
+	     (other = node_load_or_fail(path)) != nullptr && strcmp(other, text) != 0; n++)
 		path = text_make(HISTORY_COPY "%s.%u", date, n);
 	return path;
 }
@@ -43,8 +44,8 @@ struct past_changes_change past_changes_find(enum past_changes_kind kind)
 		COMMAND_FAIL(COMMAND_NOT_PERMITTED, "not permitted: this needs root");
 	free(before[kind]);
 	free(after[kind]);
-	before[kind] = node_load_conf(past_changes_path(kind, "before.conf"));
-	after[kind] = node_load_conf(past_changes_path(kind, "after.conf"));
+	before[kind] = node_load_conf_or_fail(past_changes_path(kind, "before.conf"));
+	after[kind] = node_load_conf_or_fail(past_changes_path(kind, "after.conf"));
 	if (before[kind] == nullptr || after[kind] == nullptr)
 		return (struct past_changes_change){};
 	return (struct past_changes_change){
@@ -59,7 +60,7 @@ struct past_changes_change past_changes_find(enum past_changes_kind kind)
 static bool copy_has_arbiter(const char *path, const char *word)
 {
 	static struct node_file copy;
-	char *text = node_load_conf(path);
+	char *text = node_load_conf_or_fail(path);
 
 	if (text == nullptr)
 		return false;

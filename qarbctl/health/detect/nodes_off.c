@@ -19,9 +19,9 @@ void health_mark_outdated(struct health *h)
 	uint32_t all = (1U << h->s->arb.arbiter_count) - 1;
 	struct members outdated, unretired;
 
-	if (!outdated_load(OUTDATED, &outdated) || h->this_node == nullptr)
+	if (!outdated_try_load(OUTDATED, &outdated) || h->this_node == nullptr)
 		return;
-	(void)outdated_load(OUTDATED_UNRETIRED, &unretired);
+	(void)outdated_try_load(OUTDATED_UNRETIRED, &unretired);
 	for (uint32_t i = 0; i < h->s->node_count; i++) {
 		struct health_node *n = &h->node[i];
 		bool member = (h->members & slot_bit(i)) != 0;
