@@ -47,13 +47,26 @@ static const char *const boot_wait_sentences[] = {
 			"may have older data"),
 };
 
+/* A hook must go on if systemd does not answer.  returns: "" in that case. */
+static const char *property_of(const char *unit, const char *name)
+{
+	const char *value = unit_ask_property(unit, name);
+
+	return value != nullptr ? value : "";
+}
+
+static bool property_is(const char *unit, const char *name, const char *value)
+{
+	return strcmp(property_of(unit, name), value) == 0;
+}
+
 /* If systemctl cannot answer, the hold applies. */
 static bool boot_wait_applies(void)
 {
 	return fences_first_decide(FENCES_FIRST_SAVED).has_roles &&
-	       !unit_has("qarbd", "ActiveState", "inactive") &&
-	       !unit_has("qarbd", "ActiveState", "failed") &&
-	       !unit_has("qarb-wait", "LoadState", "masked") &&
+	       !property_is("qarbd", "ActiveState", "inactive") &&
+	       !property_is("qarbd", "ActiveState", "failed") &&
+	       !property_is("qarb-wait", "LoadState", "masked") &&
 	       access(BOOT_WAIT_SERVICES_LEFT, F_OK) != 0;
 }
 
@@ -208,10 +221,10 @@ bool boot_wait_free_command(bool booting)
 		return requeue_start();
 	if (access(BOOT_WAIT_ASKED, F_OK) != 0) {
 		(void)node_mark(BOOT_WAIT_ASKED, true);
-		if (booting && unit_has("pacemaker", "UnitFileState", "enabled"))
+		if (booting && property_is("pacemaker", "UnitFileState", "enabled"))
 			return true;
 	}
-	while (unit_property("pacemaker", "Job")[0] >= '1') {
+	while (property_of("pacemaker", "Job")[0] >= '1') {
 		if (!boot_wait_holds())
 			held_ms = clock_now_ms();
 		else if (clock_now_ms() >= held_ms + BOOT_WAIT_BLOCK_MS)
@@ -226,7 +239,7 @@ static uint64_t unit_time_us(const char *unit, const char *event)
 {
 	const char *name = text_make("ExecMain%sTimestampMonotonic", event);
 
-	return strtoull(unit_property(unit, name), nullptr, 10);
+	return strtoull(property_of(unit, name), nullptr, 10);
 }
 
 bool boot_wait_note_end(const char *exit_status)
@@ -237,7 +250,7 @@ bool boot_wait_note_end(const char *exit_status)
 	if (exit_status == nullptr)
 		return boot_wait_end();
 	/* A Pacemaker that has lost its corosync stops nothing, and still exits with 0. */
-	if (!cibvalue_is(exit_status, "0") || !unit_has("corosync", "ActiveState", "active") ||
+	if (!cibvalue_is(exit_status, "0") || !property_is("corosync", "ActiveState", "active") ||
 	    unit_time_us("corosync", "Start") > start_us)
 		return node_mark(BOOT_WAIT_SERVICES_LEFT, true);
 	/* So does one that has not joined. What an earlier one has left is then still there. */

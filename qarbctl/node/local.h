@@ -17,6 +17,8 @@ void local_confirm(const struct change_options *o);
 void local_catch_signals(void);
 extern volatile sig_atomic_t local_signal;
 
+enum local_answer { LOCAL_NO, LOCAL_YES, LOCAL_UNKNOWN };
+
 /* Run a program on this node, such as LOCAL_RUN("systemctl", "start", "qarbd"). A signal does not
  * interrupt it. LOCAL_RUN() prints why it failed, and LOCAL_ASK() prints nothing.
  * returns: whether it succeeded. */

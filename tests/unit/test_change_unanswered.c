@@ -72,6 +72,30 @@ static void a_list_of_outdated_nodes_is_not_taken_for_empty(void **)
 	demand(move() == COMMAND_FAILED && said(OUTDATED ": Input/output error"));
 }
 
+static void a_device_is_not_left_running_because_systemd_was_silent(void **)
+{
+	begin(qdevice);
+	mock->node[1].silent = "systemctl cat";
+	demand(move() == COMMAND_FAILED && said("systemd does not answer"));
+	demand(mock->node[1].qdevice && !mock->node[1].qarbd);
+}
+
+static void a_silent_systemd_does_not_mean_that_qarbd_is_stopped(void **)
+{
+	begin(one_witness);
+	mock->node[1].silent = "systemctl is-active";
+	demand(is_refused(run(set, "--yes", "cold_start=all"), "systemd does not answer"));
+}
+
+static void a_device_may_have_started_again_while_systemd_was_silent(void **)
+{
+	begin(qdevice);
+	mock->node[1].revives_at = "systemctl mask";
+	mock->node[1].silent = "systemctl show --value --property MainPID";
+	demand(move() == COMMAND_FAILED && said("systemd does not answer"));
+	demand(!mock->node[0].qarbd && !mock->node[1].qarbd);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -81,6 +105,9 @@ int main(void)
 		cmocka_unit_test(remove_does_not_drop_a_device_that_its_history_may_have),
 		cmocka_unit_test(the_file_of_proxmox_is_not_passed_over),
 		cmocka_unit_test(a_list_of_outdated_nodes_is_not_taken_for_empty),
+		cmocka_unit_test(a_device_is_not_left_running_because_systemd_was_silent),
+		cmocka_unit_test(a_silent_systemd_does_not_mean_that_qarbd_is_stopped),
+		cmocka_unit_test(a_device_may_have_started_again_while_systemd_was_silent),
 	};
 
 	return cmocka_run_group_tests(tests, nullptr, nullptr);

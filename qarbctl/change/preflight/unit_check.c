@@ -45,7 +45,7 @@ static const char *find_active(const char *unit, const char *properties)
 	for (const char *other; (other = strsep(&rest, " \n")) != nullptr;) {
 		if (other[0] == 0 || is_of_device(other))
 			continue;
-		if (LOCAL_ASK("systemctl", "is-active", other))
+		if (unit_is_active(other))
 			return other;
 	}
 	return nullptr;

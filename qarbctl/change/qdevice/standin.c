@@ -69,10 +69,10 @@ static bool standin_needs_qarbd(const struct standin_file *f)
 	return config_has_device(&f->conf.items) && !f->suits_qdevice;
 }
 
-/* Whether the cluster's services would stop here without the device. */
+/* Whether the cluster's services could stop here without the device. */
 static bool standin_is_needed(void)
 {
-	return quorumstate_ask().needs_device && LOCAL_ASK("systemctl", "is-active", "pacemaker");
+	return quorumstate_ask().needs_device && unit_ask_active("pacemaker") != LOCAL_NO;
 }
 
 /* pcs stops the unit with the cluster, before it removes the device from corosync.conf, and for a
@@ -88,7 +88,7 @@ static int standin_stop(void)
 	else if (standin_is_needed())
 		(void)puts("qarbd keeps running: without its vote this node would lose quorum. To "
 			   "stop it: systemctl stop qarbd");
-	else if (standin_needs_qarbd(f) && !unit_is_standin())
+	else if (standin_needs_qarbd(f) && unit_ask_standin() != LOCAL_YES)
 		(void)puts("qarbd keeps running: this unit no longer stands for it, and only qarbd "
 			   "can give the vote of corosync.conf");
 	else if (!unit_stop_qarbd())
@@ -177,7 +177,7 @@ static int standin_run(char **options)
 	bool runs = local_ask_qarbd() != nullptr;
 	bool on_trial = takeover_is_on_trial() && !f->too_many;
 	/* Ask now, because a Pacemaker that starts with this unit waits until it is ready. */
-	bool serves = on_trial && LOCAL_ASK("systemctl", "is-active", "pacemaker");
+	bool serves = on_trial && unit_ask_active("pacemaker") != LOCAL_NO;
 	const char *failure;
 	sigset_t term;
 

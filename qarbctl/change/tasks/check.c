@@ -182,7 +182,7 @@ static void refuse_nowayout(const char *watchdog)
 /* A change that only reloads needs a running qarbd. Any other must be able to stop it. */
 static void refuse_unfit_daemon(const struct job *job)
 {
-	if (!job->flags.pause && !LOCAL_ASK("systemctl", "is-active", "qarbd"))
+	if (!job->flags.pause && !unit_is_active("qarbd"))
 		COMMAND_FAIL(COMMAND_FAILED, "qarbd is not running: %s",
 			     job->before.suits_qdevice ? "run 'qarbctl setup' first"
 						       : "start it first");

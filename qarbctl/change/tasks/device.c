@@ -33,16 +33,11 @@ static bool pcs_manages_cluster(void)
 	return access(MODEL_PCS_HOSTS, F_OK) == 0;
 }
 
-static bool is_enabled(const char *unit)
-{
-	return LOCAL_ASK("systemctl", "is-enabled", unit);
-}
-
 static bool start_standin(void)
 {
 	if (!LOCAL_RUN("systemctl", "start", QDEVICE))
 		return false;
-	return !is_enabled("corosync") || LOCAL_RUN("systemctl", "enable", QDEVICE);
+	return !unit_is_enabled("corosync") || LOCAL_RUN("systemctl", "enable", QDEVICE);
 }
 
 bool task_enable(const struct job *job)
@@ -58,7 +53,7 @@ bool task_enable(const struct job *job)
 		(void)LOCAL_ASK("systemctl", "disable", QDEVICE);
 	if (!LOCAL_RUN("systemctl", "enable", "qarbd"))
 		return false;
-	if (is_enabled("qarb-fence-bridge") &&
+	if (unit_is_enabled("qarb-fence-bridge") &&
 	    !LOCAL_RUN("systemctl", "start", "qarb-fence-bridge"))
 		return false;
 	if (!device_model_has_pcs() && !job_goal(job)->config.model_net)
@@ -74,7 +69,7 @@ static bool undo_enable(enum node_device device)
 {
 	if (!unit_remove_own())
 		return false;
-	if (device == NODE_QDEVICE && (!pcs_manages_cluster() || is_enabled("corosync")))
+	if (device == NODE_QDEVICE && (!pcs_manages_cluster() || unit_is_enabled("corosync")))
 		(void)LOCAL_ASK("systemctl", "enable", QDEVICE);
 	return LOCAL_RUN("systemctl", "disable", "qarbd");
 }
@@ -110,8 +105,7 @@ bool task_stop(const struct job *job)
 	if (job->after.device == NODE_QDEVICE && job->flags.resumed && !job->before.suits_qdevice &&
 	    !unit_is_standin())
 		(void)LOCAL_ASK("systemctl", "disable", QDEVICE);
-	if (has_qdevice && LOCAL_ASK("systemctl", "cat", QDEVICE) &&
-	    !LOCAL_RUN("systemctl", "stop", QDEVICE))
+	if (has_qdevice && unit_exists() && !LOCAL_RUN("systemctl", "stop", QDEVICE))
 		return false;
 	if (!LOCAL_RUN("systemctl", "stop", "qarbd"))
 		return false;

@@ -4,6 +4,7 @@
 #include "qarbctl/change/tasks/corosync_timeout.h"
 #include "qarbctl/change/tasks/task.h"
 #include "qarbctl/node/declare.h"
+#include "qarbctl/node/unit.h"
 #include "qarbctl/node/votes.h"
 #include "rules/decree.h"
 #include "rules/timing.h"
@@ -83,8 +84,7 @@ bool park_begin(const struct job *job)
 	if (!local_write(PARKMARK, "", 0600))
 		return false;
 	/* An earlier run may have masked qarbd. */
-	return !LOCAL_ASK("systemctl", "is-active", "qarbd") ||
-	       LOCAL_RUN("systemctl", "restart", "qarbd");
+	return !unit_is_active("qarbd") || LOCAL_RUN("systemctl", "restart", "qarbd");
 }
 
 bool park_end(const struct job *job)
