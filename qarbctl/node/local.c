@@ -10,6 +10,13 @@
 #include "sys/child.h"
 
 enum { LOCAL_WAIT_MS = 330000 }; /* systemd allows qarbd 300 s to stop */
+/* The exit codes of Pacemaker's programs (crm_error -X -l), and of the env that may start them. */
+enum {
+	EXIT_NOT_RUNNING = 102,
+	EXIT_NO_SUCH_THING = 105,
+	EXIT_NO_SINGLE_VALUE = 109,
+	EXIT_NOT_INSTALLED = 127,
+};
 
 volatile sig_atomic_t local_signal;
 char *local_output;
@@ -95,17 +102,46 @@ bool local_run(const char *const argv[], bool report)
 	return conclude(argv, code, "", report);
 }
 
-bool local_run_pacemaker(struct cibprograms_call call, bool report)
+/* Whether the program has found nothing, or has no Pacemaker to ask. */
+static bool pacemaker_says_no(const struct cibprograms_result *r)
 {
-	const char *const words[] = { cibprograms_name(call.program), call.args[0] };
+	if (r->code == CHILD_NOT_RUN)
+		return strcmp(r->errors, strerror(ENOENT)) == 0;
+	return r->code == EXIT_NOT_RUNNING || r->code == EXIT_NO_SUCH_THING ||
+	       r->code == EXIT_NO_SINGLE_VALUE || r->code == EXIT_NOT_INSTALLED;
+}
+
+/* The caller frees the errors. The output becomes local_output. */
+static struct cibprograms_result run_pacemaker(struct cibprograms_call call)
+{
 	struct cibprograms_result r;
-	bool good;
 
 	call.interrupt = &never;
 	r = cibprograms_run(&call);
 	free(local_output);
 	local_output = r.output;
-	good = conclude(words, r.code, r.errors, report);
+	return r;
+}
+
+bool local_run_pacemaker(struct cibprograms_call call, bool report)
+{
+	const char *const words[] = { cibprograms_name(call.program), call.args[0] };
+	struct cibprograms_result r = run_pacemaker(call);
+	bool good = conclude(words, r.code, r.errors, report);
+
 	free(r.errors);
 	return good;
+}
+
+bool local_query_pacemaker(struct cibprograms_call call)
+{
+	const char *const words[] = { cibprograms_name(call.program), call.args[0] };
+	struct cibprograms_result r = run_pacemaker(call);
+	bool no = pacemaker_says_no(&r);
+	bool yes = conclude(words, r.code, r.errors, !no);
+
+	free(r.errors);
+	if (!yes && !no)
+		COMMAND_FAIL(COMMAND_FAILED, "Pacemaker does not answer: see 'crm_mon -1'");
+	return yes;
 }

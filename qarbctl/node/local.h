@@ -17,8 +17,6 @@ void local_confirm(const struct change_options *o);
 void local_catch_signals(void);
 extern volatile sig_atomic_t local_signal;
 
-enum local_answer { LOCAL_NO, LOCAL_YES, LOCAL_UNKNOWN };
-
 /* Run a program on this node, such as LOCAL_RUN("systemctl", "start", "qarbd"). A signal does not
  * interrupt it. LOCAL_RUN() prints why it failed, and LOCAL_ASK() prints nothing.
  * returns: whether it succeeded. */
@@ -34,7 +32,12 @@ bool local_run(const char *const argv[], bool report);
 	local_run_pacemaker((struct cibprograms_call){ PROGRAM_##name, .args = { __VA_ARGS__ } },  \
 			    false)
 bool local_run_pacemaker(struct cibprograms_call call, bool report);
-/* What the last program printed. It is never nullptr after either function. */
+/* For a caller that acts on a "no". returns: false only if Pacemaker has no such thing, does not
+ * run or is not installed. Any other failure ends the program. */
+#define PACEMAKER_QUERY(name, ...)                                                                 \
+	local_query_pacemaker((struct cibprograms_call){ PROGRAM_##name, .args = { __VA_ARGS__ } })
+bool local_query_pacemaker(struct cibprograms_call call);
+/* What the last program printed. It is never nullptr after any of these. */
 extern char *local_output;
 
 /* returns: the status until the next call, or nullptr unless qarbd runs and has a configuration. */

@@ -27,6 +27,8 @@ int __wrap_rmdir(const char *path);
 int __wrap_access(const char *path, int mode);
 const char *__wrap_writable_why_not(const char *path);
 
+enum { MOCK_NO = 105 }; /* Pacemaker's exit code for "no such thing" */
+
 static inline void mock_systemctl(struct mock_node *n, const char *verb, const char *unit)
 {
 	bool qarbd = strcmp(unit, "qarbd") == 0;
@@ -173,7 +175,7 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 	for (size_t i = 0; i < ARRAY_SIZE(queries); i++)
 		if (strncmp(line, queries[i].line, strlen(queries[i].line)) == 0) {
 			*output = strdup(queries[i].answer);
-			return queries[i].good ? 0 : 1;
+			return queries[i].good ? 0 : MOCK_NO;
 		}
 	if (mock_begins(line, "corosync-cmapctl totem."))
 		return mock_cmap(output);

@@ -96,6 +96,37 @@ static void a_device_may_have_started_again_while_systemd_was_silent(void **)
 	demand(!mock->node[0].qarbd && !mock->node[1].qarbd);
 }
 
+static void qarbd_does_not_stop_under_agents_that_pacemaker_may_have(void **)
+{
+	static const char *const questions[] = {
+		"cibadmin --query --xpath",
+		"crm_attribute --query --name",
+		"crm_attribute --query --quiet --default=off",
+	};
+
+	for (size_t i = 0; i < ARRAY_SIZE(questions); i++) {
+		begin(one_witness);
+		mock->agents = true;
+		mock->node[0].silent = questions[i];
+		demand(is_refused(move(), "Pacemaker does not answer"));
+	}
+}
+
+static void end_consensus_needs_an_answer_about_fencing_by_a_timeout(void **)
+{
+	begin(one_witness);
+	mock->node[1].silent = "crm_attribute --query --quiet --default=0";
+	demand(is_refused(run(timing, "--apply", "--yes", "--profile=fast-patient"),
+			  "Pacemaker does not answer"));
+}
+
+static void edits_are_not_reloaded_unseen_because_corosync_was_silent(void **)
+{
+	begin(two_node);
+	mock->node[1].silent = "corosync-cmapctl totem.";
+	demand(is_refused(move(), "corosync-cmapctl"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -108,6 +139,9 @@ int main(void)
 		cmocka_unit_test(a_device_is_not_left_running_because_systemd_was_silent),
 		cmocka_unit_test(a_silent_systemd_does_not_mean_that_qarbd_is_stopped),
 		cmocka_unit_test(a_device_may_have_started_again_while_systemd_was_silent),
+		cmocka_unit_test(qarbd_does_not_stop_under_agents_that_pacemaker_may_have),
+		cmocka_unit_test(end_consensus_needs_an_answer_about_fencing_by_a_timeout),
+		cmocka_unit_test(edits_are_not_reloaded_unseen_because_corosync_was_silent),
 	};
 
 	return cmocka_run_group_tests(tests, nullptr, nullptr);

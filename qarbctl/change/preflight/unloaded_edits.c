@@ -140,11 +140,16 @@ static void require_links(const struct pending *p, uint32_t id)
 
 void unloaded_edits_require_reload(const struct job *job)
 {
-	const struct pending *p = job_keeps_file(job) ? nullptr : unloaded_edits_load(job);
+	const struct pending *p;
 	const char *id;
 
-	for (uint32_t n = 0;
-	     p != nullptr && (id = unloaded_edits_node_id(&p->running, n)) != nullptr; n++)
+	if (job_keeps_file(job))
+		return;
+	p = unloaded_edits_load(job);
+	if (p == nullptr)
+		COMMAND_FAIL(COMMAND_FAILED, "corosync-cmapctl does not show what corosync runs "
+					     "with: see 'systemctl status corosync'");
+	for (uint32_t n = 0; (id = unloaded_edits_node_id(&p->running, n)) != nullptr; n++)
 		require_links(p, (uint32_t)strtoul(id, nullptr, 10));
 }
 

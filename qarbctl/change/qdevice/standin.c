@@ -72,7 +72,7 @@ static bool standin_needs_qarbd(const struct standin_file *f)
 /* Whether the cluster's services could stop here without the device. */
 static bool standin_is_needed(void)
 {
-	return quorumstate_ask().needs_device && unit_ask_active("pacemaker") != LOCAL_NO;
+	return quorumstate_ask().needs_device && unit_ask_active("pacemaker") != UNIT_NO;
 }
 
 /* pcs stops the unit with the cluster, before it removes the device from corosync.conf, and for a
@@ -88,7 +88,7 @@ static int standin_stop(void)
 	else if (standin_is_needed())
 		(void)puts("qarbd keeps running: without its vote this node would lose quorum. To "
 			   "stop it: systemctl stop qarbd");
-	else if (standin_needs_qarbd(f) && unit_ask_standin() != LOCAL_YES)
+	else if (standin_needs_qarbd(f) && unit_ask_standin() != UNIT_YES)
 		(void)puts("qarbd keeps running: this unit no longer stands for it, and only qarbd "
 			   "can give the vote of corosync.conf");
 	else if (!unit_stop_qarbd())
@@ -177,7 +177,7 @@ static int standin_run(char **options)
 	bool runs = local_ask_qarbd() != nullptr;
 	bool on_trial = takeover_is_on_trial() && !f->too_many;
 	/* Ask now, because a Pacemaker that starts with this unit waits until it is ready. */
-	bool serves = on_trial && unit_ask_active("pacemaker") != LOCAL_NO;
+	bool serves = on_trial && unit_ask_active("pacemaker") != UNIT_NO;
 	const char *failure;
 	sigset_t term;
 

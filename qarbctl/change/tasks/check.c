@@ -53,9 +53,9 @@ static bool has_timeout(const char *property)
 		.cib_file = "/var/lib/pacemaker/cib/cib.xml"
 	};
 
-	if (!PACEMAKER_ASK(CRM_ATTRIBUTE, "--query", "--quiet", "--default=0", "--name",
-			   property) &&
-	    !local_run_pacemaker(saved, false))
+	if (!PACEMAKER_QUERY(CRM_ATTRIBUTE, "--query", "--quiet", "--default=0", "--name",
+			     property) &&
+	    !local_query_pacemaker(saved))
 		return false;
 	return strtol(local_output, nullptr, 10) != 0;
 }

@@ -17,11 +17,16 @@ static bool maintenance_value_is_true(const char *value)
 
 bool maintenance_has_agents(void)
 {
-	return PACEMAKER_ASK(CIBADMIN, "--query", "--xpath",
-			     "//resources//*[@provider='qarb' or @type='fence_qarb']");
+	return PACEMAKER_QUERY(CIBADMIN, "--query", "--xpath",
+			       "//resources//*[@provider='qarb' or @type='fence_qarb']");
 }
 
 bool maintenance_is_marked(void)
+{
+	return PACEMAKER_QUERY(CRM_ATTRIBUTE, "--query", "--name", MAINTENANCE_MARK);
+}
+
+bool maintenance_seems_marked(void)
 {
 	return PACEMAKER_ASK(CRM_ATTRIBUTE, "--query", "--name", MAINTENANCE_MARK);
 }
@@ -30,8 +35,8 @@ bool maintenance_is_ours(void)
 {
 	if (maintenance_is_marked())
 		return true;
-	if (!PACEMAKER_ASK(CRM_ATTRIBUTE, "--query", "--quiet", "--default=off", "--name",
-			   "maintenance-mode"))
+	if (!PACEMAKER_QUERY(CRM_ATTRIBUTE, "--query", "--quiet", "--default=off", "--name",
+			     "maintenance-mode"))
 		return false;
 	return !maintenance_value_is_true(local_output);
 }

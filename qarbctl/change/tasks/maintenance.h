@@ -9,6 +9,8 @@ bool maintenance_has_agents(void);
 bool maintenance_is_ours(void);
 /* Whether a change has switched it on. */
 bool maintenance_is_marked(void);
+/* The same for a warning. Only this one does not end the program if Pacemaker does not answer. */
+bool maintenance_seems_marked(void);
 /* returns: whether it was switched; the reason was printed. */
 bool maintenance_on(void);
 bool maintenance_off(void);

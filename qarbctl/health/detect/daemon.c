@@ -31,7 +31,7 @@ static bool belongs_to_qdevice(const struct health_file *file)
 	if (file->items == nullptr || !config_suits_qdevice(file->items))
 		return false;
 	return is_too_large_for_qnetd(file->items) || qdevice_is_locked(QDEVICE_DIR) ||
-	       unit_ask_standin() == LOCAL_NO;
+	       unit_ask_standin() == UNIT_NO;
 }
 
 static void raise_not_set_up(struct health *h, const struct config_items *items)
