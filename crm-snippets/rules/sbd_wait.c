@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A fencing by sbd is a wait. If Pacemaker gives up before its end, each such fencing fails. */
 #include "cib/fencing/fencer.h"
+#include "config/sbd_cover.h"
 #include "crm-snippets/rules/rules.h"
 
 /* From this feature set on, the fencer extends its timeout to the wait for a watchdog. */
@@ -106,7 +107,7 @@ static void report(struct findings *out, bool fatal, const char *means, long lon
 		    means, wait_s, l.name, l.seconds,
 		    fatal ? ", and the services of a lost node are never recovered" : "");
 	finding_remedy(out, "set %s to at least %llds", l.name,
-		       wait_s + MAX(wait_s / 5, 5 * SBD_WAIT_AGENT_S));
+		       (long long)sbd_cover_timeout_s((uint64_t)wait_s));
 }
 
 void sbd_wait_check(struct cluster_config *cfg, struct findings *out)

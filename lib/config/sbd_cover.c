@@ -6,11 +6,18 @@
 #include "base/util.h"
 #include "rules/timing.h"
 
+enum { SBD_COVER_ROOM_S = 5 }; /* at least, for the start and the end of the agent */
+
 /* A node that has its disk is not reset for a loss of quorum. So with a disk, Pacemaker must not
  * fall back on the watchdog. */
 static bool falls_back(const struct sbd_times *sbd, const struct fences_first *cib)
 {
 	return sbd->has_disk && cib->has_watchdog_wait;
+}
+
+uint64_t sbd_cover_timeout_s(uint64_t wait_s)
+{
+	return wait_s + max_u64(wait_s / 5, SBD_COVER_ROOM_S);
 }
 
 uint32_t sbd_cover_spare_s(const struct sbd_times *sbd, const struct fences_first *cib)
@@ -27,8 +34,7 @@ bool sbd_cover_is_lacking(const struct sbd_times *sbd, const struct fences_first
 {
 	uint32_t cover_s = timing_qnetd_sbd_cover_s(y);
 	uint32_t wait_s = sbd->watchdog_s + cover_s;
-	/* A fencing that outlasts stonith-timeout fails each time. */
-	uint32_t timeout_s = wait_s + wait_s / 5;
+	uint32_t timeout_s = (uint32_t)sbd_cover_timeout_s(wait_s);
 
 	cure[0] = 0;
 	if (!sbd->in_use || !cib->known || cib->fences_first || policy_has_slots(y) ||

@@ -8,6 +8,9 @@
 
 enum { SBD_COVER_CURE_SIZE = 240 };
 
+/* returns: a stonith-timeout that leaves room for a fencing by sbd which waits so long. A fencing
+ * that outlasts the timeout fails each time. */
+uint64_t sbd_cover_timeout_s(uint64_t wait_s);
 /* returns: how much longer Pacemaker waits for sbd than sbd's watchdog needs. It is 0 if anything
  * may start without that wait, or if a time is not known. */
 uint32_t sbd_cover_spare_s(const struct sbd_times *sbd, const struct fences_first *cib);
