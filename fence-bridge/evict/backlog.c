@@ -10,7 +10,7 @@ static bool backlog_pacemaker_stops(void)
 	const struct cibprograms_call ask = { PROGRAM_CRMADMIN,
 					      .args = { "--pacemakerd", "--output-as=xml" },
 					      .timeout_ms = BACKLOG_WAIT_MS };
-	xmlNode *result = cibprograms_read(&ask);
+	xmlNode *result = cibprograms_parse(cibprograms_run(&ask));
 	bool stops = cibxml_has(cibxml_child(result, "pacemakerd"), "state", "shutting_down");
 
 	cibxml_free(result);

@@ -59,7 +59,7 @@ char *readiness_answer(const char *question, uint32_t own_node_id)
 						.args = { "--query", "--scope", "configuration" },
 						.timeout_ms = READINESS_WAIT_MS };
 	int tag_length = (int)strcspn(question, " ");
-	xmlNode *configuration = cibprograms_read(&query);
+	xmlNode *configuration = cibprograms_parse(cibprograms_run(&query));
 	char *answer;
 	size_t size;
 	FILE *out = open_memstream(&answer, &size);

@@ -92,9 +92,8 @@ int cibprograms_try(const struct cibprograms_call *call)
 	return r.code;
 }
 
-xmlNode *cibprograms_read(const struct cibprograms_call *call)
+xmlNode *cibprograms_parse(struct cibprograms_result r)
 {
-	struct cibprograms_result r = cibprograms_run(call);
 	xmlNode *root = r.code == 0 ? cibxml_parse(r.output) : nullptr;
 
 	cibprograms_free(&r);

@@ -46,10 +46,10 @@ struct cibprograms_result cibprograms_run(const struct cibprograms_call *call);
 void cibprograms_free(struct cibprograms_result *r);
 /* Run a program for its exit status alone. returns: as child_run(). */
 int cibprograms_try(const struct cibprograms_call *call);
-/* Run a program that prints XML.
+/* Free the result of a program that prints XML.
  * returns: the root element, for cibxml_free(); nullptr if it has failed or printed something
  * else. */
-xmlNode *cibprograms_read(const struct cibprograms_call *call);
+xmlNode *cibprograms_parse(struct cibprograms_result r);
 const char *cibprograms_name(enum cibprogram program);
 
 /* Remove the environment variables that lead Pacemaker's programs and libraries away from the live
