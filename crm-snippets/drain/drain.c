@@ -26,8 +26,9 @@ enum { DRAIN_WAITS_MAX = 3 };
 /* What the rounds have done so far. */
 struct progress {
 	const struct drain_round *first;
-	struct failback *moved; /* an array; their constraints are in force */
-	uint64_t down_ms;	/* no service was down for longer */
+	struct failback *moved;	       /* an array; their constraints are in force */
+	uint64_t down_ms;	       /* no service was down for longer */
+	struct drain_names objections; /* those that were printed */
 };
 
 static const char *way_back(const struct drain_round *r)
@@ -230,6 +231,21 @@ static bool has_moved(const struct progress *p, const char *rsc)
 	return false;
 }
 
+/* Each move, and each round, finds the same faults of a node again. returns: an exit code. */
+static int report_new_objections(const struct drain_round *r, struct progress *p)
+{
+	struct findings fresh = { .finding = nullptr };
+
+	for (ARRAY_EACH(f, r->objections.finding)) {
+		const char *line = text_make("%s %s", severity_words[f->severity], f->reason);
+
+		if (!drain_names_have(&p->objections, line))
+			*ARRAY_APPEND(fresh.finding) = *f;
+		drain_names_add(&p->objections, line);
+	}
+	return failback_report_objections(&fresh, r->d->force);
+}
+
 /* returns: an exit code, or COMMAND_GO_ON if another round must follow. */
 static int play_round(const struct drain *d, struct progress *p)
 {
@@ -249,7 +265,7 @@ static int play_round(const struct drain *d, struct progress *p)
 	if (d->dry_run && finding_count(&r->objections, SEVERITY_ERROR) == 0)
 		print_plan(r);
 	(void)fflush(stdout);
-	code = failback_report_objections(&r->objections, d->force);
+	code = report_new_objections(r, p);
 	if (code != COMMAND_DONE || d->dry_run)
 		return code;
 	if (r->move == nullptr)
