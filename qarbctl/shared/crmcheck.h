@@ -28,9 +28,10 @@ struct crmcheck {
 	struct crmcheck_finding finding[CRMCHECK_FINDINGS_MAX]; /* the first ones */
 };
 
-/* in: config, the path of a planned corosync.conf, or nullptr for the usual one; timeout_ms,
- * because Pacemaker's tools may block.  out: c. */
-void crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c);
+/* in: config, the path of a planned corosync.conf, or nullptr for the usual one; cib, the text
+ * of the live CIB, or nullptr if qarb-crm must fetch it; timeout_ms, because Pacemaker's tools may
+ * block.  out: c. */
+void crmcheck_run(const char *config, const char *cib, uint32_t timeout_ms, struct crmcheck *c);
 /* returns: the XML of crm_mon, for the caller to free; or nullptr. */
 char *crmcheck_state(uint32_t timeout_ms);
 /* The same for the live CIB. */

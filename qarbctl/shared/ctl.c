@@ -60,13 +60,18 @@ const char *ctl_read(const char *path, struct config_items *items)
 	return text;
 }
 
-char *ctl_memory_file(const char *text)
+int ctl_memory_fd(const char *text)
 {
 	int fd = memfd_create("qarb", MFD_CLOEXEC);
 
 	if (dprintf(fd, "%s", text) < 0)
 		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
-	return text_make("/proc/%d/fd/%d", getpid(), fd);
+	return fd;
+}
+
+char *ctl_memory_file(const char *text)
+{
+	return text_make("/proc/%d/fd/%d", getpid(), ctl_memory_fd(text));
 }
 
 void ctl_validate(const struct config_items *items, struct config *c)

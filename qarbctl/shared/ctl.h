@@ -33,6 +33,8 @@ void ctl_scan(const char *name, const char *text, size_t size, struct config_ite
 const char *ctl_read(const char *path, struct config_items *items);
 /* returns: as text_make(), the path of a file with this text that ends with this process. */
 char *ctl_memory_file(const char *text);
+/* The same file as a descriptor, for the caller to close. Its offset is at the end. */
+int ctl_memory_fd(const char *text);
 /* Validate the keys, or those of a file. Every problem is printed. */
 void ctl_validate(const struct config_items *items, struct config *c);
 void ctl_config(const char *path, struct config *c);

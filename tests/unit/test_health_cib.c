@@ -40,6 +40,12 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 	assert_string_equal(strrchr(argv[0], '/'), "/qarb-crm");
 	assert_in_range(o->timeout_ms, 1, 15000);
 	crm.runs++;
+	if (cluster_cib != nullptr) {
+		char given[16] = "";
+
+		assert_true(pread(o->input_fd, given, sizeof(given) - 1, 0) > 0);
+		assert_memory_equal(given, cluster_cib, strlen(given));
+	}
 	for (crm.rules[0] = 0; *argv != nullptr; argv++)
 		(void)snprintf(strchr(crm.rules, 0), 64, " %.60s ", *argv);
 	*output = strdup(crm.output);
@@ -83,6 +89,7 @@ static void the_findings_of_qarb_crm_reach_the_verdict(void **)
 	assert_non_null(find(examine(7, "error\tworkload-colocation\ta\tb\n"), "cib-error"));
 	assert_non_null(find(examine(6, "warning\tend-consensus-timeouts\ta\tb\n"), "cib-warning"));
 	assert_non_null(strstr(crm.rules, " end-consensus-timeouts "));
+	assert_non_null(strstr(crm.rules, " --cib=/dev/stdin  --live "));
 	assert_int_equal(examine(7, "error\tnode-names\ta\tb\n")->verdict, HEALTH_AT_RISK);
 	assert_non_null(find(examine(7, "error\tno-quorum-ignore\ta\tb\n"), "quorum-ignored"));
 	free(l);

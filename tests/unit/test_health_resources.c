@@ -23,7 +23,8 @@
 static const char *crm_mon;
 
 char *__wrap_crmcheck_state(uint32_t timeout_ms);
-void __wrap_crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c);
+void __wrap_crmcheck_run(const char *config, const char *cib, uint32_t timeout_ms,
+			 struct crmcheck *c);
 uint64_t __wrap_clock_now_ms(void);
 void __wrap_detect_links(struct health *h);
 
@@ -33,7 +34,7 @@ char *__wrap_crmcheck_state(uint32_t timeout_ms)
 	return crm_mon != nullptr ? strdup(crm_mon) : nullptr;
 }
 
-void __wrap_crmcheck_run(const char *, uint32_t, struct crmcheck *c)
+void __wrap_crmcheck_run(const char *, const char *, uint32_t, struct crmcheck *c)
 {
 	*c = (struct crmcheck){ .result = CRMCHECK_DONE };
 }

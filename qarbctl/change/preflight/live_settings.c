@@ -92,7 +92,7 @@ void live_settings_pacemaker(const struct job *job)
 {
 	static struct crmcheck check;
 
-	crmcheck_run(ctl_memory_file(job->after.text), SURVEY_PACEMAKER_MS, &check);
+	crmcheck_run(ctl_memory_file(job->after.text), nullptr, SURVEY_PACEMAKER_MS, &check);
 	if (check.result == CRMCHECK_TIMED_OUT)
 		(void)puts("warning: Pacemaker does not answer: run 'qarb-crm check' afterwards");
 	for (uint32_t i = 0; i < check.count; i++) {

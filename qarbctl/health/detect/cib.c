@@ -72,8 +72,8 @@ static void renew_check(const struct health *h, struct crmcheck *check)
 	if (health_cib_hangs())
 		*check = (struct crmcheck){ .result = CRMCHECK_TIMED_OUT };
 	else if (cib == nullptr || digest != checked || check->result != CRMCHECK_DONE)
-		crmcheck_run(nullptr, cib != nullptr ? CIB_CHECK_WAIT_MS : HEALTH_URGENT_WAIT_MS,
-			     check);
+		crmcheck_run(nullptr, cib,
+			     cib != nullptr ? CIB_CHECK_WAIT_MS : HEALTH_URGENT_WAIT_MS, check);
 	checked = digest;
 }
 
