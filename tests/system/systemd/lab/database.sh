@@ -49,20 +49,28 @@ load_template() {
 is_primary() { on "$1" crm_resource --locate --resource pg-clone | grep -E "$1 (Promoted|Master)"; }
 is_ready() { streams "$1" && on "$1" qarbctl health --check && on "$1" crm_resource --wait --timeout=30s; }
 
+# all_stream PRIMARY: every other node replicates.
+all_stream() { [ "$(streams "$1" | wc -l)" = $((${#nodes[@]} - 1)) ]; }
+
+# prepare_copies STANDBY...: node1 gets a database, and these nodes a copy. All are stopped afterwards.
+prepare_copies() {
+	step "each node has its settings for PostgreSQL" all write_own_settings
+	step "node1 gets a database" create_primary node1
+	step "it gets the address by hand" on node1 ip addr add "$address/24" dev eth0
+	step "each standby gets a copy" each "$@" -- copy_to_standby
+	step "each standby replicates" within 30 all_stream node1
+	step "the primary stops" as_postgres node1 'pg_ctl -w stop'
+	step "each standby stops" each "$@" -- as_postgres 'pg_ctl -w stop'
+	step "the address is removed" on node1 ip addr del "$address/24" dev eth0
+}
+
 # make_database [ARBITER]: qarb keeps the qnetd, or takes that arbiter.
 make_database() {
 	work_beside_others
 	make_qdevice_nodes 2 ffsplit
 	step "the first election will be short" both shorten_first_election
 	step "Pacemaker starts" both on systemctl start pacemaker
-	step "each node has its settings for PostgreSQL" both write_own_settings
-	step "node1 gets a database" create_primary node1
-	step "it gets the address by hand" on node1 ip addr add "$address/24" dev eth0
-	step "node2 gets a copy" copy_to_standby node2
-	step "it replicates" within 30 streams node1
-	step "the primary stops" as_postgres node1 'pg_ctl -w stop'
-	step "the standby stops" as_postgres node2 'pg_ctl -w stop'
-	step "the address is removed" on node1 ip addr del "$address/24" dev eth0
+	prepare_copies node2
 	step "both nodes have joined" within 120 nodes_are_online
 	step "dc-deadtime has its default again" within 120 on node1 crm_attribute --name dc-deadtime --delete
 	step "the cluster gets a fence device that needs 0.3 s" add_fencing

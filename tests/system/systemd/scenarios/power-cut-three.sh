@@ -7,7 +7,6 @@
 
 standbys() { each node2 node3 -- "$@"; }
 all_are_online() { on node1 crm_mon -1 | grep 'Online: \[ node1 node2 node3 \]'; }
-both_stream() { [ "$(streams "$1" | wc -l)" = 2 ]; }
 waits() { waits_for "$1" node1 && is_held "$1"; }
 restarts() { reboots "$1" on "$1" systemctl reboot && switch_on "$1"; }
 
@@ -15,14 +14,7 @@ make_three() {
 	make_nodes 3 ''
 	step "the first election will be short" all shorten_first_election
 	step "Pacemaker starts" all on systemctl enable --now pacemaker
-	step "each node has its settings for PostgreSQL" all write_own_settings
-	step "node1 gets a database" create_primary node1
-	step "it gets the address by hand" on node1 ip addr add "${address:?}/24" dev eth0
-	step "the others get a copy" standbys copy_to_standby
-	step "they replicate" within 30 both_stream node1
-	step "the primary stops" as_postgres node1 'pg_ctl -w stop'
-	step "the standbys stop" standbys as_postgres 'pg_ctl -w stop'
-	step "the address is removed" on node1 ip addr del "$address/24" dev eth0
+	prepare_copies node2 node3
 	step "all nodes have joined" within 120 all_are_online
 	step "the first election after a boot is short" within 120 on node1 crm_attribute --name dc-deadtime --update 8s
 	step "the cluster gets a fence device" add_fencing
@@ -33,7 +25,7 @@ make_three() {
 }
 
 all_lose_power() {
-	step "both standbys replicate" within 120 both_stream node1
+	step "both standbys replicate" within 120 all_stream node1
 	step "the cluster is healthy" within 120 is_ready node1
 	step "they begin to lag" standbys lag
 	step "node1 commits a row" sql node1 'insert into t default values'
@@ -52,7 +44,7 @@ done
 step "Pacemaker has not started" standbys is_held
 primary_returns 1
 
-step "both standbys replicate" within 120 both_stream node1
+step "both standbys replicate" within 120 all_stream node1
 step "node3 loses power" lose_power node3
 step "node2 reboots while node1 serves" restarts node2
 step "it replicates again, without a wait for node3" within 120 streams node1
