@@ -99,6 +99,28 @@ char *__wrap_crmcheck_state(uint32_t timeout_ms)
 	return state;
 }
 
+/* A healthy pair, of which node1 is asked. returns: the cluster, for the caller to free. */
+static inline struct lab *begin_with_pair(void)
+{
+	struct lab *l;
+
+	skip_without_scheduler();
+	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	cluster_ask(l, 0, 0);
+	return l;
+}
+
+/* The same after the node with this index has lost power. The other one is asked. */
+static inline struct lab *begin_without(uint32_t lost)
+{
+	struct lab *l = begin_with_pair();
+
+	power_off(l, lost);
+	lab_run(l, 14000);
+	cluster_ask(l, 1 - lost, 0);
+	return l;
+}
+
 static inline const struct health *examine(void)
 {
 	skipped_ms += 3600000;

@@ -31,11 +31,8 @@ static void a_service_that_is_not_up_yet_is_not_healthy(void **)
 		  "would miss a start by hand",
 		  { THEN, DONE("app", "stop"), PROPERTY("maintenance-mode", "true") } },
 	};
-	struct lab *l;
+	struct lab *l = begin_with_pair();
 
-	skip_without_scheduler();
-	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
-	cluster_ask(l, 0, 0);
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		cluster_cib = scheduler_text(scheduler_cib(2, cases[i].edit));
 		assert_string_equal(examine()->problem, cases[i].problem);
@@ -84,11 +81,8 @@ static void what_runs_nowhere_is_a_problem_unless_it_is_switched_off(void **)
 		{ "",
 		  { WEB, OFF("web"), CONSTRAINT("<rsc_order id='o' first='web' then='app'/>") } },
 	};
-	struct lab *l;
+	struct lab *l = begin_with_pair();
 
-	skip_without_scheduler();
-	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
-	cluster_ask(l, 0, 0);
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		cluster_cib = scheduler_text(scheduler_cib(2, cases[i].edit));
 		if (strcmp(examine()->problem, cases[i].problem) != 0)
@@ -122,13 +116,8 @@ static void an_outage_comes_first_while_a_node_is_away(void **)
 		  { RESOURCES(DUMMY("web")), CONSTRAINT(LOCATION("at", "web", "2", "score='9'")),
 		    THEN, LOST("2", "member") } },
 	};
-	struct lab *l;
+	struct lab *l = begin_without(1);
 
-	skip_without_scheduler();
-	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
-	power_off(l, 1);
-	lab_run(l, 14000);
-	cluster_ask(l, 0, 0);
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		cluster_cib = scheduler_text(scheduler_cib(2, cases[i].edit));
 		assert_int_equal(call(show_examined, "health", nullptr), 0);
@@ -145,11 +134,8 @@ static void an_outage_comes_first_while_a_node_is_away(void **)
 
 static void a_failed_fencing_comes_before_what_the_scheduler_says(void **)
 {
-	struct lab *l;
+	struct lab *l = begin_with_pair();
 
-	skip_without_scheduler();
-	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
-	cluster_ask(l, 0, 0);
 	shown.status.pacemaker = (struct pacemaker_report){ .expected = 3,
 							    .failed_count = 1,
 							    .failed = { { 2, l->now_ms } } };
@@ -194,13 +180,8 @@ static void an_unmanaged_service_runs_on_a_node_that_has_left(void **)
 		/* crm_mon shows them as started on an unclean node. */
 		{ true, 2, { THEN, LOST("1", "member") } },
 	};
-	struct lab *l;
+	struct lab *l = begin_without(0);
 
-	skip_without_scheduler();
-	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
-	power_off(l, 0);
-	lab_run(l, 14000);
-	cluster_ask(l, 1, 0);
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		const struct health *h;
 
@@ -232,11 +213,8 @@ static void a_service_without_a_known_obstacle_is_not_blamed(void **)
 static void an_outage_needs_neither_the_scheduler_nor_the_bridge(void **)
 {
 	const struct health *h;
-	struct lab *l;
+	struct lab *l = begin_with_pair();
 
-	skip_without_scheduler();
-	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
-	cluster_ask(l, 0, 0);
 	cluster_cib = scheduler_text(
 		scheduler_cib(2, (const char *const[]){ TICKET("db-clone"), WEB, nullptr }));
 	scheduler_replace("exit 78");
@@ -260,11 +238,8 @@ static void a_node_whose_pacemaker_starts_does_not_know_what_runs(void **)
 {
 	static const char *const edits[] = { THEN, "//node_state", "", nullptr };
 	const struct health *h;
-	struct lab *l;
+	struct lab *l = begin_with_pair();
 
-	skip_without_scheduler();
-	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
-	cluster_ask(l, 0, 0);
 	cluster_cib = scheduler_text(scheduler_cib(2, edits));
 	h = examine();
 	assert_false(health_has(h, PROBLEM_RESOURCE_STOPPED) && h->down_count != 0);
