@@ -8,7 +8,7 @@
 
 enum { SBD_COVER_CURE_SIZE = 240 };
 
-/* returns: a stonith-timeout that leaves room for a fencing by sbd which waits so long. A fencing
+/* returns: a fencing-timeout that leaves room for a fencing by sbd which waits so long. A fencing
  * that outlasts the timeout fails each time. */
 uint64_t sbd_cover_timeout_s(uint64_t wait_s);
 /* returns: how much longer Pacemaker waits for sbd than sbd's watchdog needs. It is 0 if anything
