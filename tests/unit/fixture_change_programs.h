@@ -155,6 +155,7 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		  mock->node[mock_here].qdevice ? "7" : "0" },
 		{ "systemctl show --value --property ActiveState qarbd", true,
 		  mock->node[mock_here].qarbd ? "active" : "inactive" },
+		{ "systemctl show --value --property LoadState", true, "loaded" },
 		{ "corosync-cfgtool -a", true, "10.0.0.2 10.0.1.2\n" },
 		{ "systemctl cat", true, mock_unit(mock_here) },
 	};

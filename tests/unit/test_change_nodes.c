@@ -92,7 +92,7 @@ static void a_change_that_could_cost_quorum_or_data_is_refused(void **)
 	begin(FFSPLIT(PAIR));
 	demand(node("add", "--votes=3", "node3") == COMMAND_UNSAFE && said("fewer votes"));
 	begin(pair);
-	(void)snprintf(mock->node[1].loaded, MOCK_TEXT_SIZE, "without the vote");
+	(void)snprintf(mock->node[1].loaded, MOCK_TEXT_SIZE, "nodelist {\n" PAIR "}\n");
 	demand(node("add", "node3") == COMMAND_UNSAFE && said("node2: this node lacks the vote"));
 	begin(three);
 	demand(node("add", "node4") == COMMAND_UNSAFE && said("node3 is not a member"));
