@@ -108,8 +108,6 @@ static inline bool arbiter_refuses_twins(const struct arb *a, const struct arbit
 
 /* --- nodes.c */
 bool node_listed(const struct arb *a, uint32_t node_id);
-/* The other node of a pair; 0 if the node list is no pair. */
-uint32_t node_peer_id(const struct arb *a);
 /* A node that is not in the node list has no votes. */
 uint32_t node_votes(const struct arb *a, uint32_t node_id);
 uint64_t node_votes_total(const struct arb *a);

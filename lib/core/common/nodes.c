@@ -13,13 +13,6 @@ bool node_listed(const struct arb *a, uint32_t node_id)
 	return false;
 }
 
-uint32_t node_peer_id(const struct arb *a)
-{
-	if (a->nodes.count != 2 || !node_listed(a, a->node_id))
-		return 0;
-	return a->nodes.node_id[a->nodes.node_id[0] == a->node_id ? 1 : 0];
-}
-
 uint32_t node_votes(const struct arb *a, uint32_t node_id)
 {
 	for (uint32_t i = 0; i < a->nodes.count; i++) {
