@@ -68,6 +68,19 @@ static struct outage_span *service_open(struct service *s, enum outage_kind kind
 	return o;
 }
 
+/* If another node dies while a ring is being formed, Corosync waits once more.
+ * returns: how long it can have waited for a node.  in: loss, of that node, or nullptr. */
+static uint64_t service_wait_ms(const struct evict_answer *a, const struct evict_loss *loss)
+{
+	uint64_t lost = 0;
+
+	if (loss == nullptr || loss->ring_seq == 0)
+		return a->detection_ms;
+	for (uint32_t i = 0; i < a->node_count; i++)
+		lost += a->node[i].loss.ring_seq == loss->ring_seq ? 1 : 0;
+	return lost * a->detection_ms;
+}
+
 /* The node may have died as long before its loss as Corosync waits. If it has hung before, so may
  * its services. Only a cluster node has a ring, and only a qarbd that tells the wait bounds it. */
 static void service_begin_loss(struct outage_span *o, const struct sight *now,
@@ -77,7 +90,7 @@ static void service_begin_loss(struct outage_span *o, const struct sight *now,
 	uint32_t i = bridge_index_of(b, now->node != nullptr ? now->node->node_id : 0);
 	uint64_t left_ms = now->absent != nullptr ? now->absent->left_ms : 0;
 	uint64_t ago_ms = left_ms != 0 ? m->at.now_ms - left_ms : o->most_ms;
-	uint64_t silent_ms = ago_ms + b->answer.detection_ms;
+	uint64_t silent_ms = ago_ms + service_wait_ms(&b->answer, now->absent);
 
 	o->kind = OUTAGE_NODE_LOST;
 	o->unbounded |= b->answer.detection_ms == 0 || i == b->answer.node_count;

@@ -222,6 +222,18 @@ static void a_lost_node_may_serve_until_it_is_fenced(void **)
 	assert_int_equal(logged, 1);
 }
 
+/* The third node dies while the ring without alpha is being formed, so Corosync waits again. */
+static void each_node_that_leaves_with_the_same_ring_may_have_delayed_it(void **)
+{
+	bridge.answer.node_count = 4;
+	bridge.answer.node[2] = (struct evict_node){ .node_id = 3, .loss = { 13, now_ms } };
+	bridge.answer.node[3] = (struct evict_node){ .node_id = 4, .loss = { 9, 1000 } };
+	lose_alpha();
+	fence_alpha(0);
+	start_on_beta(0);
+	expect_outage(OUTAGE_NODE_LOST, 0, 2 * DETECTION_MS + 2000);
+}
+
 static void a_fencing_that_is_seen_with_the_start_keeps_its_part(void **)
 {
 	lose_alpha();
@@ -472,6 +484,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_lost_node_may_serve_until_it_is_fenced),
+		TEST(each_node_that_leaves_with_the_same_ring_may_have_delayed_it),
 		TEST(a_fencing_that_is_seen_with_the_start_keeps_its_part),
 		TEST(the_services_of_a_node_that_hangs_may_hang_too),
 		TEST(without_the_wait_of_corosync_a_loss_has_no_bound),
