@@ -12,7 +12,6 @@ enum {
 	OUTAGE_BURST_MS = 200,	/* a change of the CIB is read within this time */
 	OUTAGE_STALL_MS = 1500, /* a round of the main loop takes less, unless the bridge stalls */
 	OUTAGE_HEAD_MS = 10000,
-	OUTAGE_ORDER_MS = 30000, /* Pacemaker begins a move within this time of the order */
 };
 
 static struct outages {
@@ -22,7 +21,7 @@ static struct outages {
 	uint64_t round; /* counts the looks */
 	uint64_t head_due_ms;
 	uint64_t alive_ms, stall_ms, stall_end_ms;
-	uint64_t orders, ordered_ms;
+	uint64_t orders, ordered_ms, failed_ms;
 	struct contact missed[NODES_MAX];
 } all;
 
@@ -146,6 +145,7 @@ static void outage_look(const xmlNode *cib, const struct bridge *b, uint64_t now
 	struct service_moment m = { .look = &l,
 				    .at = outage_now(now_ms),
 				    .late_ms = outage_late_ms(now_ms),
+				    .failed_ms = all.failed_ms,
 				    .missed = all.missed };
 	const xmlNode *resources;
 
@@ -153,16 +153,20 @@ static void outage_look(const xmlNode *cib, const struct bridge *b, uint64_t now
 	if (all.round++ != 0 && l.orders != all.orders)
 		all.ordered_ms = now_ms;
 	all.orders = l.orders;
-	m.ordered = all.ordered_ms != 0 && now_ms < all.ordered_ms + OUTAGE_ORDER_MS;
+	m.ordered = all.ordered_ms != 0 && now_ms < all.ordered_ms + SERVICE_REACTION_MS;
 	resources = cibxml_child(l.c.configuration, "resources");
 	for (const xmlNode *n = resources; n != nullptr; n = cibxml_walk(resources, n)) {
 		struct service *s;
+		bool was_failing;
 
 		if (cibxml_id(n) == nullptr || cibservices_service_role(&l.c, n) == ROLE_UNKNOWN)
 			continue;
 		s = outage_service(cibxml_id(n));
 		s->round = all.round;
+		was_failing = service_is_failing(s);
 		service_follow(s, n, &m);
+		if (!was_failing && service_is_failing(s))
+			all.failed_ms = now_ms;
 	}
 	(void)g_hash_table_foreach_remove(all.services, outage_is_deleted, &m.at);
 	look_close(&l);

@@ -208,6 +208,17 @@ static void service_write_run(struct service *s, enum outage_type type, const st
 	s->counts = false;
 }
 
+/* The CIB does not show which stops a request has caused. It has not caused a restart on the same
+ * node, and after a failure it need not have caused a move. */
+static bool service_fits_request(const struct service *s, const struct sight *now,
+				 const struct service_moment *m)
+{
+	if (cibvalue_is(now->run.host, s->line.host))
+		return false;
+	return m->failed_ms == 0 ||
+	       m->failed_ms + SERVICE_REACTION_MS + s->line.outage.most_ms < m->at.now_ms;
+}
+
 static void service_end(struct service *s, const struct sight *now, const struct service_moment *m)
 {
 	struct outage_span *o = &s->line.outage;
@@ -225,6 +236,8 @@ static void service_end(struct service *s, const struct sight *now, const struct
 		o->kind = OUTAGE_UNSEEN;
 		o->hole = true;
 	}
+	if (o->kind == OUTAGE_REQUESTED && !service_fits_request(s, now, m))
+		o->kind = OUTAGE_MOVED;
 	/* A probe has found it, so nothing shows that it has ever stopped. */
 	if (o->kind == OUTAGE_UNSEEN && !now->run.started)
 		o->kind = OUTAGE_UNWATCHED;
@@ -302,6 +315,11 @@ static void service_doubt_kind(struct outage_span *o)
 					   .hole = true,
 					   .by_day = o->by_day,
 					   .unbounded = o->unbounded };
+}
+
+bool service_is_failing(const struct service *s)
+{
+	return service_is_down(s) && outage_class_of(&s->line.outage) == OUTAGE_FAILURE;
 }
 
 void service_follow(struct service *s, const xmlNode *rsc, const struct service_moment *m)

@@ -6,6 +6,9 @@
 #include "fence-bridge/outage/look.h"
 #include "wire/outagewire.h"
 
+/* Pacemaker begins a move within this time of an order or of a failure. */
+enum { SERVICE_REACTION_MS = 30000 };
+
 struct service {
 	/* Its last line, of the type RUN or DOWN. While it runs, `at` is when that was last known.
 	 */
@@ -25,12 +28,15 @@ struct service {
 struct service_moment {
 	const struct look *look;
 	struct outage_time at;
-	uint64_t late_ms; /* a change of the CIB can be so old when it is seen */
-	bool ordered;	  /* an administrator has just moved a resource */
+	uint64_t late_ms;   /* a change of the CIB can be so old when it is seen */
+	bool ordered;	    /* an administrator has just moved a resource */
+	uint64_t failed_ms; /* when the last outage by a failure began, of any service; or 0 */
 	/* By index of qarbd's answer: the last questions that a controller has missed. */
 	const struct contact *missed;
 };
 
+/* Is it away because of a failure? */
+bool service_is_failing(const struct service *s);
 void service_follow(struct service *s, const xmlNode *rsc, const struct service_moment *m);
 /* The CIB is gone, or the bridge ends. */
 void service_stop_watching(struct service *s, const struct outage_time *at);

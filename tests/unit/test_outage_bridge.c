@@ -20,6 +20,7 @@
 #include "sys/clock.h"
 
 #define APP "<primitive id='app' class='ocf' type='app'/>"
+#define BAN "<rsc_location id='cli-ban-other-on-alpha' rsc='other' node='alpha'/>"
 #define JOINED "in_ccm='true' crmd='online' join='member' expected='member'"
 #define FENCED "in_ccm='false' crmd='offline' join='down' expected='down'"
 #define ATTRIBUTE(name)                                                                            \
@@ -34,7 +35,7 @@ enum { ALPHA, BETA, DETECTION_MS = 2200, BURST_MS = 200 };
 static struct world {
 	const char *resources, *properties, *guest;
 	const char *state[2], *attributes[2], *history[2];
-	bool no_quorum;
+	bool no_quorum, banned;
 } w;
 static struct bridge bridge;
 static uint64_t now_ms;
@@ -91,10 +92,10 @@ static void look(void)
 		"<cib have-quorum='%d' "
 		"epoch='7'><configuration><crm_config><cluster_property_set>%s"
 		"</cluster_property_set></crm_config><nodes><node id='1' uname='alpha'/>"
-		"<node id='2' uname='beta'/></nodes><resources>%s</resources></configuration>"
-		"<status>%s%s%s</status></cib>",
-		!w.no_quorum, w.properties, w.resources, node_state(ALPHA), node_state(BETA),
-		w.guest));
+		"<node id='2' uname='beta'/></nodes><resources>%s</resources>"
+		"<constraints>%s</constraints></configuration><status>%s%s%s</status></cib>",
+		!w.no_quorum, w.properties, w.resources, w.banned ? BAN : "", node_state(ALPHA),
+		node_state(BETA), w.guest));
 
 	assert_non_null(cib);
 	cluster_state_read(cib, &bridge.cib);
@@ -178,7 +179,7 @@ static void restart_bridge(uint64_t away_ms)
 /* app runs on alpha. */
 static int begin(void **)
 {
-	w = (struct world){ APP, "", "", { JOINED, JOINED }, { "", "" }, { "", "" }, false };
+	w = (struct world){ APP, "", "", { JOINED, JOINED }, { "", "" }, { "", "" }, false, false };
 	bridge = (struct bridge){ .qarbd = true };
 	bridge.answer.own_node_id = bridge.answer.node_count = 2;
 	bridge.answer.detection_ms = DETECTION_MS;
@@ -317,6 +318,32 @@ static void planned_work_with_a_failed_start_is_a_failure(void **)
 	after(0, BETA, op("start", 7, "rc-code='1'"));
 	start_on_beta(0);
 	assert_int_equal(outage_class_of(recorded(1)), OUTAGE_FAILURE);
+}
+
+static void a_request_explains_a_move_but_no_restart(void **)
+{
+	w.banned = true;
+	after(0, ALPHA, op("stop", 6, ""));
+	start_on_beta(0);
+	assert_int_equal(recorded(1)->kind, OUTAGE_REQUESTED);
+	after(0, BETA, op("stop", 10, ""));
+	after(0, BETA, op("start", 11, ""));
+	assert_int_equal(recorded(2)->kind, OUTAGE_MOVED);
+}
+
+static void a_request_does_not_explain_a_move_that_follows_a_failure(void **)
+{
+	const char *runs = history_of("fs", op("start", 4, ""));
+	const char *failed = history_of("fs", text_make("%s" MONITOR_FAILED, op("start", 4, "")));
+
+	w.resources = APP "<primitive id='fs' class='ocf' type='app'/>";
+	w.banned = true;
+	w.history[ALPHA] = text_make("%s%s", w.history[ALPHA], runs);
+	look();
+	w.history[ALPHA] = text_make("%s%s", history_of("app", op("stop", 51, "")), failed);
+	look();
+	start_on_beta(0);
+	assert_int_equal(recorded(1)->kind, OUTAGE_MOVED);
 }
 
 static void a_cleanup_a_reload_and_a_live_migration_are_no_outages(void **)
@@ -493,6 +520,8 @@ int main(void)
 		TEST(a_slow_stop_counts_only_for_the_most_time_and_outlasts_a_join),
 		TEST(a_shutdown_between_two_looks_is_no_loss),
 		TEST(planned_work_with_a_failed_start_is_a_failure),
+		TEST(a_request_explains_a_move_but_no_restart),
+		TEST(a_request_does_not_explain_a_move_that_follows_a_failure),
 		TEST(a_cleanup_a_reload_and_a_live_migration_are_no_outages),
 		TEST(a_restart_between_two_looks_is_an_outage),
 		TEST(a_member_that_joins_a_group_or_is_deleted_interrupts_nothing),
