@@ -31,11 +31,42 @@ struct history_total {
 	uint64_t first_ms; /* of all records; 0: there are none */
 };
 
+/* The most time of a row. */
+struct history_span {
+	uint64_t begin_ms, end_ms;
+	bool planned;
+};
+
+static int history_compare_spans(const void *a, const void *b)
+{
+	const struct history_span *x = a, *y = b;
+
+	return (x->begin_ms > y->begin_ms) - (x->begin_ms < y->begin_ms);
+}
+
+/* returns: the time that the spans cover, with each moment once.  in: span, sorted. */
+static uint64_t history_cover_ms(const struct history_span *span, size_t count, bool with_planned)
+{
+	uint64_t cover_ms = 0, end_ms = 0;
+
+	for (const struct history_span *s = span; s < span + count; s++) {
+		if ((s->planned && !with_planned) || s->end_ms <= end_ms)
+			continue;
+		cover_ms += s->end_ms - max_u64(s->begin_ms, end_ms);
+		end_ms = s->end_ms;
+	}
+	return cover_ms;
+}
+
 static struct history_total history_add_up(const struct timeline *t,
 					   const struct timeline_question *q)
 {
 	struct history_total sum = {};
+	struct history_span *span = calloc(t->row_count + 1, sizeof(*span));
+	size_t count = 0;
 
+	if (span == nullptr)
+		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
 	for (size_t i = 0; i < t->life_count; i++)
 		if (i == 0 || t->life[i].first_ms < sum.first_ms)
 			sum.first_ms = t->life[i].first_ms;
@@ -54,9 +85,14 @@ static struct history_total history_add_up(const struct timeline *t,
 			sum.unbounded++;
 			continue;
 		}
-		sum.most_ms += r->sum.most_ms;
-		sum.planned_ms += away_class(t, r) == OUTAGE_PLANNED ? r->sum.most_ms : 0;
+		span[count++] = (struct history_span){ r->outage->begin_ms,
+						       r->outage->begin_ms + r->sum.most_ms,
+						       away_class(t, r) == OUTAGE_PLANNED };
 	}
+	qsort(span, count, sizeof(*span), history_compare_spans);
+	sum.most_ms = history_cover_ms(span, count, true);
+	sum.planned_ms = sum.most_ms - history_cover_ms(span, count, false);
+	free(span);
 	return sum;
 }
 
@@ -186,11 +222,11 @@ static void history_print(const struct timeline *t, const struct timeline_questi
 
 static void history_emit_total(struct emit *e, const struct history_total *sum)
 {
-	field_open(e, FIELD_OBJECT, "total", "The sum of the listed outages that are certain.");
+	field_open(e, FIELD_OBJECT, "total", "The total of the listed outages that are certain.");
 	FIELD(e, "outages", sum->outages, "Their number.");
 	FIELD(e, "unknown_length", sum->unbounded, "How many of them have no most_ms.");
-	FIELD(e, "most_ms", sum->most_ms, "The sum of most_ms of the others.");
-	FIELD(e, "planned_ms", sum->planned_ms, "The part of that sum which was planned.");
+	FIELD(e, "most_ms", sum->most_ms, "The most time in which any of the others lasted.");
+	FIELD(e, "planned_ms", sum->planned_ms, "The part of it with only planned outages.");
 	FIELD(e, "records_begin_unix_ms", FIELD_UNLESS(0, sum->first_ms),
 	      "The time of the oldest record. Nothing is known about earlier outages.");
 	field_close(e);

@@ -194,7 +194,20 @@ static void services_of_one_node_share_a_row_but_two_failures_of_one_do_not(void
 				     back("one", "app", 0xc, 0xd, 503000, failed)));
 	history("text");
 	expect("all      1.5 to 10.0 s\n");
-	expect("total: 3 outages, at most 20.0 s.");
+	expect("total: 3 outages, at most 18.0 s.");
+}
+
+static void the_total_has_each_moment_once_and_a_failure_outranks_planned_work(void **)
+{
+	have_records(true, text_make("%s%s%s",
+				     back("one", "app", 0xa, 0xb, 510000,
+					  "failed least_ms=0 most_ms=10000 saw_end"),
+				     back("one", "vip", 0xa, 0xb, 511000,
+					  "moved least_ms=0 most_ms=4000 saw_end"),
+				     back("one", "web", 0xa, 0xb, 520000,
+					  "disabled least_ms=0 most_ms=60000 saw_end")));
+	history("text");
+	expect("total: 3 outages, at most 60.0 s, of which 49.0 s were planned.");
 }
 
 static void the_records_in_a_journal_count_too(void **)
@@ -252,6 +265,7 @@ int main(void)
 		TEST(without_a_node_that_saw_all_the_closest_bounds_count),
 		TEST(a_missing_link_is_a_row),
 		TEST(services_of_one_node_share_a_row_but_two_failures_of_one_do_not),
+		TEST(the_total_has_each_moment_once_and_a_failure_outranks_planned_work),
 		TEST(the_records_in_a_journal_count_too),
 		TEST(names_stay_text_and_the_answers_fit_the_schemas),
 		TEST(the_stored_records_give_their_history),
