@@ -53,9 +53,16 @@ const char *away_meaning(const struct timeline_row *r)
 			 r->sum.troubled ? " A stop, start or promotion has failed, too." : "");
 }
 
+bool away_explains(const struct timeline_row *r)
+{
+	if (r->incident == nullptr)
+		return true;
+	return r->sum.kind == OUTAGE_SHUTDOWN && incident_is_unexplained(r->incident);
+}
+
 enum outage_class away_class(const struct timeline *t, const struct timeline_row *r)
 {
-	if (r->incident != nullptr && !incident_left_cleanly(t, r->incident))
+	if (!away_explains(r) && !incident_left_cleanly(t, r->incident))
 		return OUTAGE_FAILURE;
 	return outage_class_of(&r->sum);
 }

@@ -7,6 +7,8 @@
 
 /* All texts are as those of text_make(). */
 
+/* Does the cause of this row come from the records, and not from the logs? */
+bool away_explains(const struct timeline_row *r);
 /* These describe the kind of a row that has outages, in a few words and in a sentence. */
 const char *away_brief(const struct timeline_row *r);
 const char *away_meaning(const struct timeline_row *r);

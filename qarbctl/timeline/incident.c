@@ -15,6 +15,12 @@ bool incident_left_cleanly(const struct timeline *t, const struct timeline_incid
 	       (i->loss->silent & node_names_bit(t, i->node_id)) == 0;
 }
 
+bool incident_is_unexplained(const struct timeline_incident *i)
+{
+	return i->cause.group == phrase_with_code("unknown") && i->order == nullptr &&
+	       i->request == nullptr && i->result == nullptr;
+}
+
 /* in: a, or nullptr. */
 bool incident_same_ring(const struct timeline_entry *a, const struct timeline_entry *b)
 {

@@ -111,7 +111,7 @@ static const char *history_services(const struct timeline *t, const struct timel
 
 static const char *history_cause(const struct timeline *t, const struct timeline_row *r)
 {
-	const struct timeline_incident *i = r->incident;
+	const struct timeline_incident *i = away_explains(r) ? nullptr : r->incident;
 	const char *cause = i != nullptr ? answer_fill(t, &i->cause, i->cause.group->brief)
 					 : away_brief(r);
 

@@ -88,7 +88,8 @@ static bool rows_meets(const struct timeline *t, const struct timeline_row *r,
 		       const struct timeline_incident *i)
 {
 	uint64_t begin_ms = i->before ? i->last_line->at_ms : i->begin_ms;
-	bool stops_first = r->sum.kind == OUTAGE_SHUTDOWN && incident_left_cleanly(t, i);
+	bool stops_first = r->sum.kind == OUTAGE_SHUTDOWN &&
+			   (incident_left_cleanly(t, i) || incident_is_unexplained(i));
 
 	return begin_ms <=
 		       r->last->end_ms + (stops_first ? TIMELINE_REACTION_MS : TIMELINE_SKEW_MS) &&

@@ -210,6 +210,22 @@ static void the_total_has_each_moment_once_and_a_failure_outranks_planned_work(v
 	expect("total: 3 outages, at most 60.0 s, of which 49.0 s were planned.");
 }
 
+/* The flight recorder has the ring, but does not say whether the node has left it cleanly. */
+static void a_shutdown_stays_planned_and_one_row_when_its_journal_is_gone(void **)
+{
+	char path[BLKDEV_PATH_SIZE];
+
+	put("trace-0.txt",
+	    text_make("%.*s", (int)(strstr(survivor, "event fenced") - survivor), survivor), path);
+	for (uint64_t back_ms = 15000; back_ms <= 25000; back_ms += 10000) {
+		have_records(true, back("one", "app", 0xa, 0xb, back_ms,
+					"shutdown least_ms=5500 most_ms=6000 saw_end"));
+		history("text");
+		expect("two   was shut down (planned)  app      6.0 s\n");
+		expect_not("\n2  ");
+	}
+}
+
 static void the_records_in_a_journal_count_too(void **)
 {
 	have_journal(text_make("1766000027.0 one qarb-fence-bridge[7]: %s",
@@ -266,6 +282,7 @@ int main(void)
 		TEST(a_missing_link_is_a_row),
 		TEST(services_of_one_node_share_a_row_but_two_failures_of_one_do_not),
 		TEST(the_total_has_each_moment_once_and_a_failure_outranks_planned_work),
+		TEST(a_shutdown_stays_planned_and_one_row_when_its_journal_is_gone),
 		TEST(the_records_in_a_journal_count_too),
 		TEST(names_stay_text_and_the_answers_fit_the_schemas),
 		TEST(the_stored_records_give_their_history),
