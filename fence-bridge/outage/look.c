@@ -229,7 +229,7 @@ static bool look_at_place(const struct look *l, const xmlNode *rsc, const struct
 	s->stopping |= stops;
 	if (cibservices_pending(step))
 		s->pending |= stops || role >= wanted;
-	else if (role == ROLE_FAILED && !look_is(step, "monitor"))
+	else if (role == ROLE_FAILED && step != nullptr && !look_is(step, "monitor"))
 		s->troubled |= !cibxml_has(step, "rc-code", "0");
 	if (stops && !cibservices_pending(step))
 		s->stop_ms = look_number(step, "exec-time");

@@ -290,6 +290,14 @@ static void a_failure_adds_the_interval_of_its_monitor(void **)
 	assert_int_equal(recorded(2)->kind, OUTAGE_MOVED);
 }
 
+/* After a cleanup, a probe has found the run. A join then leaves only the failed monitor. */
+static void a_failed_monitor_alone_is_no_failed_stop_or_start(void **)
+{
+	after(0, ALPHA, MONITOR_FAILED);
+	after(1000, ALPHA, text_make("%s" MONITOR_FAILED, op("start", 52, "")));
+	assert_false(recorded(1)->troubled);
+}
+
 static void a_slow_stop_counts_only_for_the_most_time_and_outlasts_a_join(void **)
 {
 	w.attributes[ALPHA] = ATTRIBUTE("standby");
@@ -517,6 +525,7 @@ int main(void)
 		TEST(without_the_wait_of_corosync_a_loss_has_no_bound),
 		TEST(a_node_that_was_only_out_of_sight_has_had_no_outage),
 		TEST(a_failure_adds_the_interval_of_its_monitor),
+		TEST(a_failed_monitor_alone_is_no_failed_stop_or_start),
 		TEST(a_slow_stop_counts_only_for_the_most_time_and_outlasts_a_join),
 		TEST(a_shutdown_between_two_looks_is_no_loss),
 		TEST(planned_work_with_a_failed_start_is_a_failure),
