@@ -14,6 +14,9 @@ enum {
 	SERVICE_HOLE_MS = 20000,
 	/* A hang that was seen this long before the loss of its node may have lasted until then. */
 	SERVICE_HANG_MS = 60000,
+	/* The changes of the CIB that have waited for a ring arrive within this time of its vote.
+	 */
+	SERVICE_BACKLOG_MS = 5000,
 };
 
 static bool service_is_down(const struct service *s)
@@ -81,6 +84,24 @@ static uint64_t service_wait_ms(const struct evict_answer *a, const struct evict
 	return lost * a->detection_ms;
 }
 
+/* The CIB takes no change while Corosync waits for a node.
+ * returns: for how long a change that is seen now can have been held up by that. */
+static uint64_t service_held_up_ms(const struct service_moment *m)
+{
+	const struct evict_answer *a = &m->look->b->answer;
+	uint64_t held_ms = 0;
+
+	for (uint32_t i = 0; i < a->node_count; i++) {
+		const struct evict_loss *loss = &a->node[i].loss;
+
+		if (loss->left_ms == 0 ||
+		    max_u64(loss->left_ms, loss->voted_ms) + SERVICE_BACKLOG_MS < m->at.now_ms)
+			continue;
+		held_ms = max_u64(held_ms, m->at.now_ms - loss->left_ms + service_wait_ms(a, loss));
+	}
+	return held_ms;
+}
+
 /* The node may have died as long before its loss as Corosync waits. If it has hung before, so may
  * its services. Only a cluster node has a ring, and only a qarbd that tells the wait bounds it. */
 static void service_begin_loss(struct outage_span *o, const struct sight *now,
@@ -139,7 +160,7 @@ static void service_begin(struct service *s, const struct sight *now,
 
 		o->kind = OUTAGE_FAILED;
 		o->mark = now->failure;
-		o->most_ms += now->stop_ms + now->unnoticed_ms;
+		o->most_ms += now->stop_ms + now->unnoticed_ms + service_held_up_ms(m);
 		if (s->since_ms != 0)
 			o->most_ms = min_u64(o->most_ms, m->at.now_ms - s->since_ms + m->late_ms);
 		service_note(o, OUTAGE_STEP_NOTICED, seen_ms + now->stop_ms);

@@ -290,6 +290,22 @@ static void a_failure_adds_the_interval_of_its_monitor(void **)
 	assert_int_equal(recorded(2)->kind, OUTAGE_MOVED);
 }
 
+static void a_failure_waits_for_the_ring_before_the_cib_has_it(void **)
+{
+	bridge.answer.node_count = 3;
+	bridge.answer.node[2] = (struct evict_node){ .node_id = 3, .loss = { 13, now_ms } };
+	after(500, ALPHA, text_make("%s" MONITOR_FAILED, op("start", 5, "")));
+	after(1000, ALPHA, text_make("%s" MONITOR_FAILED, op("start", 52, "")));
+	assert_int_equal(recorded(1)->most_ms, 3000 + DETECTION_MS + 500 + BURST_MS + 1000);
+	pass(60000);
+	after(0, ALPHA, op("start", 5, ""));
+	(void)recorded(2);
+	pass(60000);
+	after(0, ALPHA, text_make("%s" MONITOR_FAILED, op("start", 5, "")));
+	after(1000, ALPHA, text_make("%s" MONITOR_FAILED, op("start", 52, "")));
+	assert_int_equal(recorded(3)->most_ms, 3000 + BURST_MS + 1000);
+}
+
 /* After a cleanup, a probe has found the run. A join then leaves only the failed monitor. */
 static void a_failed_monitor_alone_is_no_failed_stop_or_start(void **)
 {
@@ -525,6 +541,7 @@ int main(void)
 		TEST(without_the_wait_of_corosync_a_loss_has_no_bound),
 		TEST(a_node_that_was_only_out_of_sight_has_had_no_outage),
 		TEST(a_failure_adds_the_interval_of_its_monitor),
+		TEST(a_failure_waits_for_the_ring_before_the_cib_has_it),
 		TEST(a_failed_monitor_alone_is_no_failed_stop_or_start),
 		TEST(a_slow_stop_counts_only_for_the_most_time_and_outlasts_a_join),
 		TEST(a_shutdown_between_two_looks_is_no_loss),
