@@ -227,8 +227,8 @@ static void a_lost_node_may_serve_until_it_is_fenced(void **)
 static void each_node_that_leaves_with_the_same_ring_may_have_delayed_it(void **)
 {
 	bridge.answer.node_count = 4;
-	bridge.answer.node[2] = (struct evict_node){ .node_id = 3, .loss = { 13, now_ms } };
-	bridge.answer.node[3] = (struct evict_node){ .node_id = 4, .loss = { 9, 1000 } };
+	bridge.answer.node[2] = (struct evict_node){ .node_id = 3, .loss = { 13, now_ms, 0 } };
+	bridge.answer.node[3] = (struct evict_node){ .node_id = 4, .loss = { 9, 1000, 0 } };
 	lose_alpha();
 	fence_alpha(0);
 	start_on_beta(0);
@@ -293,7 +293,7 @@ static void a_failure_adds_the_interval_of_its_monitor(void **)
 static void a_failure_waits_for_the_ring_before_the_cib_has_it(void **)
 {
 	bridge.answer.node_count = 3;
-	bridge.answer.node[2] = (struct evict_node){ .node_id = 3, .loss = { 13, now_ms } };
+	bridge.answer.node[2] = (struct evict_node){ .node_id = 3, .loss = { 13, now_ms, 0 } };
 	after(500, ALPHA, text_make("%s" MONITOR_FAILED, op("start", 5, "")));
 	after(1000, ALPHA, text_make("%s" MONITOR_FAILED, op("start", 52, "")));
 	assert_int_equal(recorded(1)->most_ms, 3000 + DETECTION_MS + 500 + BURST_MS + 1000);
