@@ -14,6 +14,9 @@ enum {
 	SERVICE_HOLE_MS = 20000,
 	/* A hang that was seen this long before the loss of its node may have lasted until then. */
 	SERVICE_HANG_MS = 60000,
+	/* The changes of the CIB that have waited for a ring arrive within this time of its vote.
+	 */
+	SERVICE_BACKLOG_MS = 5000,
 };
 
 static bool service_is_down(const struct service *s)
@@ -68,6 +71,37 @@ static struct outage_span *service_open(struct service *s, enum outage_kind kind
 	return o;
 }
 
+/* If another node dies while a ring is being formed, Corosync waits once more.
+ * returns: how long it can have waited for a node.  in: loss, of that node, or nullptr. */
+static uint64_t service_wait_ms(const struct evict_answer *a, const struct evict_loss *loss)
+{
+	uint64_t lost = 0;
+
+	if (loss == nullptr || loss->ring_seq == 0)
+		return a->detection_ms;
+	for (uint32_t i = 0; i < a->node_count; i++)
+		lost += a->node[i].loss.ring_seq == loss->ring_seq ? 1 : 0;
+	return lost * a->detection_ms;
+}
+
+/* The CIB takes no change while Corosync waits for a node.
+ * returns: for how long a change that is seen now can have been held up by that. */
+static uint64_t service_held_up_ms(const struct service_moment *m)
+{
+	const struct evict_answer *a = &m->look->b->answer;
+	uint64_t held_ms = 0;
+
+	for (uint32_t i = 0; i < a->node_count; i++) {
+		const struct evict_loss *loss = &a->node[i].loss;
+
+		if (loss->left_ms == 0 ||
+		    max_u64(loss->left_ms, loss->voted_ms) + SERVICE_BACKLOG_MS < m->at.now_ms)
+			continue;
+		held_ms = max_u64(held_ms, m->at.now_ms - loss->left_ms + service_wait_ms(a, loss));
+	}
+	return held_ms;
+}
+
 /* The node may have died as long before its loss as Corosync waits. If it has hung before, so may
  * its services. Only a cluster node has a ring, and only a qarbd that tells the wait bounds it. */
 static void service_begin_loss(struct outage_span *o, const struct sight *now,
@@ -77,7 +111,7 @@ static void service_begin_loss(struct outage_span *o, const struct sight *now,
 	uint32_t i = bridge_index_of(b, now->node != nullptr ? now->node->node_id : 0);
 	uint64_t left_ms = now->absent != nullptr ? now->absent->left_ms : 0;
 	uint64_t ago_ms = left_ms != 0 ? m->at.now_ms - left_ms : o->most_ms;
-	uint64_t silent_ms = ago_ms + b->answer.detection_ms;
+	uint64_t silent_ms = ago_ms + service_wait_ms(&b->answer, now->absent);
 
 	o->kind = OUTAGE_NODE_LOST;
 	o->unbounded |= b->answer.detection_ms == 0 || i == b->answer.node_count;
@@ -126,7 +160,7 @@ static void service_begin(struct service *s, const struct sight *now,
 
 		o->kind = OUTAGE_FAILED;
 		o->mark = now->failure;
-		o->most_ms += now->stop_ms + now->unnoticed_ms;
+		o->most_ms += now->stop_ms + now->unnoticed_ms + service_held_up_ms(m);
 		if (s->since_ms != 0)
 			o->most_ms = min_u64(o->most_ms, m->at.now_ms - s->since_ms + m->late_ms);
 		service_note(o, OUTAGE_STEP_NOTICED, seen_ms + now->stop_ms);
@@ -195,6 +229,17 @@ static void service_write_run(struct service *s, enum outage_type type, const st
 	s->counts = false;
 }
 
+/* The CIB does not show which stops a request has caused. It has not caused a restart on the same
+ * node, and after a failure it need not have caused a move. */
+static bool service_fits_request(const struct service *s, const struct sight *now,
+				 const struct service_moment *m)
+{
+	if (cibvalue_is(now->run.host, s->line.host))
+		return false;
+	return m->failed_ms == 0 ||
+	       m->failed_ms + SERVICE_REACTION_MS + s->line.outage.most_ms < m->at.now_ms;
+}
+
 static void service_end(struct service *s, const struct sight *now, const struct service_moment *m)
 {
 	struct outage_span *o = &s->line.outage;
@@ -212,6 +257,8 @@ static void service_end(struct service *s, const struct sight *now, const struct
 		o->kind = OUTAGE_UNSEEN;
 		o->hole = true;
 	}
+	if (o->kind == OUTAGE_REQUESTED && !service_fits_request(s, now, m))
+		o->kind = OUTAGE_MOVED;
 	/* A probe has found it, so nothing shows that it has ever stopped. */
 	if (o->kind == OUTAGE_UNSEEN && !now->run.started)
 		o->kind = OUTAGE_UNWATCHED;
@@ -289,6 +336,11 @@ static void service_doubt_kind(struct outage_span *o)
 					   .hole = true,
 					   .by_day = o->by_day,
 					   .unbounded = o->unbounded };
+}
+
+bool service_is_failing(const struct service *s)
+{
+	return service_is_down(s) && outage_class_of(&s->line.outage) == OUTAGE_FAILURE;
 }
 
 void service_follow(struct service *s, const xmlNode *rsc, const struct service_moment *m)

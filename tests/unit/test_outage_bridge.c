@@ -20,6 +20,7 @@
 #include "sys/clock.h"
 
 #define APP "<primitive id='app' class='ocf' type='app'/>"
+#define BAN "<rsc_location id='cli-ban-other-on-alpha' rsc='other' node='alpha'/>"
 #define JOINED "in_ccm='true' crmd='online' join='member' expected='member'"
 #define FENCED "in_ccm='false' crmd='offline' join='down' expected='down'"
 #define ATTRIBUTE(name)                                                                            \
@@ -34,7 +35,7 @@ enum { ALPHA, BETA, DETECTION_MS = 2200, BURST_MS = 200 };
 static struct world {
 	const char *resources, *properties, *guest;
 	const char *state[2], *attributes[2], *history[2];
-	bool no_quorum;
+	bool no_quorum, banned;
 } w;
 static struct bridge bridge;
 static uint64_t now_ms;
@@ -91,10 +92,10 @@ static void look(void)
 		"<cib have-quorum='%d' "
 		"epoch='7'><configuration><crm_config><cluster_property_set>%s"
 		"</cluster_property_set></crm_config><nodes><node id='1' uname='alpha'/>"
-		"<node id='2' uname='beta'/></nodes><resources>%s</resources></configuration>"
-		"<status>%s%s%s</status></cib>",
-		!w.no_quorum, w.properties, w.resources, node_state(ALPHA), node_state(BETA),
-		w.guest));
+		"<node id='2' uname='beta'/></nodes><resources>%s</resources>"
+		"<constraints>%s</constraints></configuration><status>%s%s%s</status></cib>",
+		!w.no_quorum, w.properties, w.resources, w.banned ? BAN : "", node_state(ALPHA),
+		node_state(BETA), w.guest));
 
 	assert_non_null(cib);
 	cluster_state_read(cib, &bridge.cib);
@@ -178,7 +179,7 @@ static void restart_bridge(uint64_t away_ms)
 /* app runs on alpha. */
 static int begin(void **)
 {
-	w = (struct world){ APP, "", "", { JOINED, JOINED }, { "", "" }, { "", "" }, false };
+	w = (struct world){ APP, "", "", { JOINED, JOINED }, { "", "" }, { "", "" }, false, false };
 	bridge = (struct bridge){ .qarbd = true };
 	bridge.answer.own_node_id = bridge.answer.node_count = 2;
 	bridge.answer.detection_ms = DETECTION_MS;
@@ -220,6 +221,18 @@ static void a_lost_node_may_serve_until_it_is_fenced(void **)
 	assert_int_equal(last[OUTAGE_BACK].outage.ring_seq, 13);
 	assert_int_equal(total[OUTAGE_FAILURE].count, 1);
 	assert_int_equal(logged, 1);
+}
+
+/* The third node dies while the ring without alpha is being formed, so Corosync waits again. */
+static void each_node_that_leaves_with_the_same_ring_may_have_delayed_it(void **)
+{
+	bridge.answer.node_count = 4;
+	bridge.answer.node[2] = (struct evict_node){ .node_id = 3, .loss = { 13, now_ms, 0 } };
+	bridge.answer.node[3] = (struct evict_node){ .node_id = 4, .loss = { 9, 1000, 0 } };
+	lose_alpha();
+	fence_alpha(0);
+	start_on_beta(0);
+	expect_outage(OUTAGE_NODE_LOST, 0, 2 * DETECTION_MS + 2000);
 }
 
 static void a_fencing_that_is_seen_with_the_start_keeps_its_part(void **)
@@ -277,6 +290,30 @@ static void a_failure_adds_the_interval_of_its_monitor(void **)
 	assert_int_equal(recorded(2)->kind, OUTAGE_MOVED);
 }
 
+static void a_failure_waits_for_the_ring_before_the_cib_has_it(void **)
+{
+	bridge.answer.node_count = 3;
+	bridge.answer.node[2] = (struct evict_node){ .node_id = 3, .loss = { 13, now_ms, 0 } };
+	after(500, ALPHA, text_make("%s" MONITOR_FAILED, op("start", 5, "")));
+	after(1000, ALPHA, text_make("%s" MONITOR_FAILED, op("start", 52, "")));
+	assert_int_equal(recorded(1)->most_ms, 3000 + DETECTION_MS + 500 + BURST_MS + 1000);
+	pass(60000);
+	after(0, ALPHA, op("start", 5, ""));
+	(void)recorded(2);
+	pass(60000);
+	after(0, ALPHA, text_make("%s" MONITOR_FAILED, op("start", 5, "")));
+	after(1000, ALPHA, text_make("%s" MONITOR_FAILED, op("start", 52, "")));
+	assert_int_equal(recorded(3)->most_ms, 3000 + BURST_MS + 1000);
+}
+
+/* After a cleanup, a probe has found the run. A join then leaves only the failed monitor. */
+static void a_failed_monitor_alone_is_no_failed_stop_or_start(void **)
+{
+	after(0, ALPHA, MONITOR_FAILED);
+	after(1000, ALPHA, text_make("%s" MONITOR_FAILED, op("start", 52, "")));
+	assert_false(recorded(1)->troubled);
+}
+
 static void a_slow_stop_counts_only_for_the_most_time_and_outlasts_a_join(void **)
 {
 	w.attributes[ALPHA] = ATTRIBUTE("standby");
@@ -305,6 +342,32 @@ static void planned_work_with_a_failed_start_is_a_failure(void **)
 	after(0, BETA, op("start", 7, "rc-code='1'"));
 	start_on_beta(0);
 	assert_int_equal(outage_class_of(recorded(1)), OUTAGE_FAILURE);
+}
+
+static void a_request_explains_a_move_but_no_restart(void **)
+{
+	w.banned = true;
+	after(0, ALPHA, op("stop", 6, ""));
+	start_on_beta(0);
+	assert_int_equal(recorded(1)->kind, OUTAGE_REQUESTED);
+	after(0, BETA, op("stop", 10, ""));
+	after(0, BETA, op("start", 11, ""));
+	assert_int_equal(recorded(2)->kind, OUTAGE_MOVED);
+}
+
+static void a_request_does_not_explain_a_move_that_follows_a_failure(void **)
+{
+	const char *runs = history_of("fs", op("start", 4, ""));
+	const char *failed = history_of("fs", text_make("%s" MONITOR_FAILED, op("start", 4, "")));
+
+	w.resources = APP "<primitive id='fs' class='ocf' type='app'/>";
+	w.banned = true;
+	w.history[ALPHA] = text_make("%s%s", w.history[ALPHA], runs);
+	look();
+	w.history[ALPHA] = text_make("%s%s", history_of("app", op("stop", 51, "")), failed);
+	look();
+	start_on_beta(0);
+	assert_int_equal(recorded(1)->kind, OUTAGE_MOVED);
 }
 
 static void a_cleanup_a_reload_and_a_live_migration_are_no_outages(void **)
@@ -472,14 +535,19 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_lost_node_may_serve_until_it_is_fenced),
+		TEST(each_node_that_leaves_with_the_same_ring_may_have_delayed_it),
 		TEST(a_fencing_that_is_seen_with_the_start_keeps_its_part),
 		TEST(the_services_of_a_node_that_hangs_may_hang_too),
 		TEST(without_the_wait_of_corosync_a_loss_has_no_bound),
 		TEST(a_node_that_was_only_out_of_sight_has_had_no_outage),
 		TEST(a_failure_adds_the_interval_of_its_monitor),
+		TEST(a_failure_waits_for_the_ring_before_the_cib_has_it),
+		TEST(a_failed_monitor_alone_is_no_failed_stop_or_start),
 		TEST(a_slow_stop_counts_only_for_the_most_time_and_outlasts_a_join),
 		TEST(a_shutdown_between_two_looks_is_no_loss),
 		TEST(planned_work_with_a_failed_start_is_a_failure),
+		TEST(a_request_explains_a_move_but_no_restart),
+		TEST(a_request_does_not_explain_a_move_that_follows_a_failure),
 		TEST(a_cleanup_a_reload_and_a_live_migration_are_no_outages),
 		TEST(a_restart_between_two_looks_is_an_outage),
 		TEST(a_member_that_joins_a_group_or_is_deleted_interrupts_nothing),
