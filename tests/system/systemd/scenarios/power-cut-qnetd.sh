@@ -64,6 +64,9 @@ step "the administrator gives node2 up" on node1 qarbctl alone --others-are-off 
 step "node1 is promoted" within 120 is_writable node1
 step "it knows that it is the last node" within 30 has_record node1
 step "node2 boots" power_on node2
+step "it replicates" within 120 is_ready node1
+step "it may be promoted" within 30 has_saved_score node2 1000
+step "Pacemaker has finished" on node1 crm_resource --wait --timeout=60s
 
 # Both start Pacemaker together.
 step "a constraint prefers node1" on node1 qarb-crm generate --resource pg-clone --policy follow-tie-breaker --apply
