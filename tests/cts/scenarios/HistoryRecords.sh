@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The service is restarted, and then its node loses power: the other node has both outages in its history, and counts the second one"
+SCENARIO_TEXT="The service is restarted, and then its node loses power: the other node has both outages in its history, and counts the second one. Its bridge ends cleanly"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
 
@@ -24,4 +24,6 @@ scenario()
 		"$LAB_QARBCTL" history --config=/etc/corosync/corosync.conf
 	lab_answers node2 0 "$seconds +at most, Corosync waits for node1" "$LAB_QARBCTL" timeline --config=/etc/corosync/corosync.conf
 	lab_answers node2 0 'class="planned". 0.qarb_outages_total[^}]*class="failure". 1' "$LAB_QARBCTL" status --quick --output-as=prometheus
+	lab_bridge_stop node2
+	lab_in node2 timeout --preserve-status 4 "$LAB_FENCE_BRIDGE" -f 2>/dev/null || lab_blame reported "the bridge ends with status $?"
 }
