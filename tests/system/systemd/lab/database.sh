@@ -50,6 +50,7 @@ is_primary() { on "$1" crm_resource --locate --resource pg-clone | grep -E "$1 (
 is_ready() { streams "$1" && on "$1" qarbctl health --check && on "$1" crm_resource --wait --timeout=30s; }
 
 # all_stream PRIMARY: every other node replicates.
+# shellcheck disable=SC2154 # nodes.sh sets the array
 all_stream() { [ "$(streams "$1" | wc -l)" = $((${#nodes[@]} - 1)) ]; }
 
 # prepare_copies STANDBY...: node1 gets a database, and these nodes a copy. All are stopped afterwards.
