@@ -34,6 +34,7 @@ enum {
 	RECORDER_AFTER_MS = 10000,     /* what follows an event is saved this much later */
 	RECORDER_SIZE_MAX = 1 << 20,   /* then the next file begins */
 	RECORDER_SET_MS = 5,	       /* a larger change means that the system clock was set */
+	RECORDER_STEP_MS = 1000,       /* a larger one is logged, too */
 	RECORDER_LIVE_MAX = 8,	       /* files that wait to be saved */
 	RECORDER_SAVED_MAX = 64 << 20, /* all saved files together */
 	RECORDER_SAVED_MIN = 64 << 10, /* a file counts as at least this, to limit their number */
@@ -53,7 +54,8 @@ static struct {
 	bool wanted;	  /* a snapshot was requested */
 	_Atomic uint32_t saves_asked, saves_done;
 	uint64_t size;
-	uint64_t day_ms; /* the clock_day_ms() that was last written to the file */
+	uint64_t day_ms;	/* the clock_day_ms() that was last written to the file */
+	uint64_t logged_day_ms; /* the one at the start, or at the last line about a step */
 } recorder = { .save_ms = UINT64_MAX };
 
 /* ---- saving ---- */
@@ -212,6 +214,7 @@ static void note_number(void *, const char *path)
 void flight_recorder_open(struct shm *m)
 {
 	recorder.m = m;
+	recorder.logged_day_ms = clock_day_ms();
 	tracefile_visit(note_number, nullptr);
 	/* A process that crashed has not saved its files. */
 	if (access(flight_recorder_name(recorder.number), F_OK) == 0)
@@ -232,6 +235,19 @@ static void write_day(void)
 		return;
 	recorder.day_ms = day_ms;
 	(void)fprintf(recorder.file, "# day_ms=%llu\n", (unsigned long long)day_ms);
+}
+
+/* Without this line, `qarbctl history` could not compare this node's log with the others. */
+static void log_step(void)
+{
+	uint64_t day_ms = clock_day_ms();
+	long long step_ms = (long long)(day_ms - recorder.logged_day_ms);
+
+	if (llabs(step_ms) <= RECORDER_STEP_MS)
+		return;
+	recorder.logged_day_ms = day_ms;
+	log_notice("the clock was set %s by %lld ms", step_ms > 0 ? "forward" : "back",
+		   llabs(step_ms));
 }
 
 static void flight_recorder_line(const char *line, uint32_t length)
@@ -256,6 +272,7 @@ void flight_recorder_take(void)
 
 	if (recorder.m == nullptr)
 		return;
+	log_step();
 	event = atomic_exchange(&recorder.m->trace_event, false);
 	while ((length = queue_take(&recorder.m->trace.queue, line, sizeof(line))) != 0)
 		flight_recorder_line(line, length);

@@ -113,12 +113,17 @@ static size_t count_of(const char *dir)
 	return count;
 }
 
-static bool logged(const char *phrase)
+static bool logged_by(uint32_t process, const char *phrase)
 {
 	struct log_record r;
 
-	return queue_take(&m->log_lines[PROC_SAVER].queue, &r, sizeof(r)) != 0 &&
+	return queue_take(&m->log_lines[process].queue, &r, sizeof(r)) != 0 &&
 	       strstr(r.text, phrase) != nullptr;
+}
+
+static bool logged(const char *phrase)
+{
+	return logged_by(PROC_SAVER, phrase);
 }
 
 /* An earlier release and an earlier boot have left files, and so has an administrator. */
@@ -164,6 +169,17 @@ static void the_time_of_day_stands_before_what_it_is_for(void **)
 	(void)fclose(f);
 	assert_string_equal(content, "# day_ms=1766000000000\n" BEGIN TICK TICK
 				     "# day_ms=1766003600001\n" TICK);
+}
+
+static void a_step_of_the_clock_is_logged_once(void **)
+{
+	assert_true(logged_by(PROC_SERVICE, "the clock was set forward by 3600001 ms"));
+	day_ms -= 900;
+	record(TICK);
+	assert_false(logged_by(PROC_SERVICE, ""));
+	day_ms -= 900;
+	record(TICK);
+	assert_true(logged_by(PROC_SERVICE, "the clock was set back by 1800 ms"));
 }
 
 static void an_idle_node_keeps_two_files_and_saves_none(void **)
@@ -296,6 +312,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_time_of_day_stands_before_what_it_is_for),
+		cmocka_unit_test(a_step_of_the_clock_is_logged_once),
 		cmocka_unit_test(an_idle_node_keeps_two_files_and_saves_none),
 		cmocka_unit_test(an_event_is_saved_with_what_came_before_and_after),
 		cmocka_unit_test(the_tools_read_each_file_once),
