@@ -115,6 +115,8 @@ static const char *history_cause(const struct timeline *t, const struct timeline
 	const char *cause = i != nullptr ? answer_fill(t, &i->cause, i->cause.group->brief)
 					 : away_brief(r);
 
+	if (i != nullptr && r->sum.kind == OUTAGE_NO_QUORUM)
+		cause = text_make("%s; %s had no quorum", cause, r->outage->from);
 	if (i != nullptr && i->result != nullptr && !i->result->yes)
 		return text_make("%s; fencing failed", cause);
 	if (i == nullptr && r->sum.troubled)

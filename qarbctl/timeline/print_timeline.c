@@ -269,6 +269,8 @@ static void text_print_answer(const struct timeline *t, const struct text_view *
 	}
 	if (v->row != nullptr && v->row->incident == nullptr)
 		text_print_outage(v->row);
+	else if (v->row != nullptr && v->row->sum.kind == OUTAGE_NO_QUORUM)
+		(void)printf("why:  %s\n", away_meaning(v->row));
 	for (size_t k = 0; k < t->row_count; k++)
 		if (t->row[k].count != 0 && text_shows(v, &t->row[k]))
 			away_print(&t->row[k]);

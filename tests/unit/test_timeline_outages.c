@@ -128,6 +128,16 @@ static void a_failure_beside_an_incident_has_its_own_row(void **)
 	expect("this is incident 2 of");
 }
 
+static void a_stop_for_lack_of_quorum_is_named_beside_its_incident(void **)
+{
+	have_records(true, back("one", "app", 0xa, 0xb, 27000,
+				"no-quorum least_ms=4000 most_ms=5000 saw_end"));
+	history("text");
+	expect("no line says why; two had no quorum  app ");
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, nullptr), 0);
+	expect("why:  For lack of quorum, Pacemaker stopped the services of two.\n");
+}
+
 static void only_a_node_that_watches_says_that_a_service_is_not_back(void **)
 {
 	static const char fenced[] =
@@ -276,6 +286,7 @@ int main(void)
 		TEST(the_ring_names_the_incident_whatever_the_clocks_say),
 		TEST(no_service_has_moved_only_if_the_records_cover_that_time),
 		TEST(a_failure_beside_an_incident_has_its_own_row),
+		TEST(a_stop_for_lack_of_quorum_is_named_beside_its_incident),
 		TEST(only_a_node_that_watches_says_that_a_service_is_not_back),
 		TEST(the_best_informed_node_counts_and_no_clock_matters),
 		TEST(without_a_node_that_saw_all_the_closest_bounds_count),
