@@ -17,7 +17,8 @@ void *timeline_grow(void *array, size_t count, size_t size)
 
 void timeline_clear(struct timeline *t)
 {
-	void *arrays[] = { t->entry, t->incident, t->record, t->life, t->outage, t->row, t->shift };
+	void *arrays[] = { t->entry,  t->incident, t->record, t->life,
+			   t->outage, t->row,	   t->shift,  t->doubt };
 
 	for (size_t i = 0; i < ARRAY_SIZE(arrays); i++)
 		free(arrays[i]);

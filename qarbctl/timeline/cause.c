@@ -271,6 +271,11 @@ void cause_explain(const struct timeline *t, struct timeline_incident *i)
 		i->cause = cause_from(t, i->node_id, i->boot);
 		i->before = true;
 	}
+	if (!i->before && clocks_are_in_doubt(t, i->first->at_ms,
+					      max_u64(i->first->at_ms, timeline_time(i->loss))))
+		i->cause = (struct timeline_cause){ .node_id = i->node_id,
+						    .group = phrase_with_code("clock-changed"),
+						    .others = i->cause.others };
 }
 
 /* ---- why a node does not come back ---- */

@@ -1,169 +1,335 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The time of day is least true at a boot, and so after a power cut. Two facts do not depend on it:
- * the order of the lines in one log, and that all members log a ring at the same moment. This file
- * changes the times so that they agree with both.
+ * the order of the lines in one log, and that all members log a ring at the same moment.
+ *
+ * So the common rings are dated first, from the newest one back, by a log that has no cut between
+ * two of them. Each stretch then moves with its ring. Where the logs contradict each other, a clock
+ * has changed at an unknown moment, and that time is in doubt.
  */
 #include <stdlib.h>
 
-#include "qarbctl/timeline/timeline.h"
+#include "qarbctl/timeline/stretches.h"
 
-enum { CLOCKS_SET_MS = 600000 }; /* a clock is set within this time of a boot */
+/* A smaller contradiction can come from whole seconds in a log, or from a busy node. */
+enum { CLOCKS_DOUBT_MS = 3 * TIMELINE_SKEW_MS / 2 };
 
-/* From this time of its own clock on, so much must be added to the times of a node. */
+/* So much must be added to these times of a node's own clock. */
 struct timeline_shift {
 	uint32_t node_id;
-	uint64_t from_ms;
+	uint64_t first_ms, last_ms;
 	int64_t by_ms;
 };
 
-/* Some entries, in their order. */
-struct lines {
-	struct timeline_entry **e;
-	size_t count;
+struct timeline_doubt {
+	int64_t from_ms, to_ms;
 };
 
-static void lines_add(struct lines *l, struct timeline_entry *e)
+static int64_t clocks_time(const struct stretch_line *l)
 {
-	l->e = timeline_grow(l->e, l->count, sizeof(*l->e));
-	l->e[l->count++] = e;
+	return l->ms + l->by_ms;
 }
 
-static bool clocks_is_ring(const struct timeline_entry *e)
+static void clocks_doubt(struct timeline *t, int64_t from_ms, int64_t to_ms)
 {
-	return e->fact == FACT_RING && e->phrase != nullptr;
+	t->doubt = timeline_grow(t->doubt, t->doubt_count, sizeof(*t->doubt));
+	t->doubt[t->doubt_count++] = (struct timeline_doubt){ from_ms, to_ms };
 }
 
-/* ---- the order of one log ---- */
-
-static bool clocks_steps_back(const struct lines *l, size_t k)
+bool clocks_are_in_doubt(const struct timeline *t, uint64_t from_ms, uint64_t to_ms)
 {
-	return l->e[k]->at_ms + TIMELINE_SKEW_MS < l->e[k - 1]->at_ms;
+	for (size_t i = 0; i < t->doubt_count; i++)
+		if (t->doubt[i].from_ms < (int64_t)to_ms && t->doubt[i].to_ms > (int64_t)from_ms)
+			return true;
+	return false;
 }
 
-static bool clocks_is_boot(const struct timeline_entry *e)
-{
-	return e->fact == FACT_BOOT || e->fact == FACT_JOURNAL;
-}
+/* ---- the common rings ---- */
 
-/* The time also goes back where two files were joined. The numbers of the rings tell that apart,
- * and without them only a boot speaks for the clock. */
-static bool clocks_was_wrong(const struct lines *l, size_t k)
-{
-	size_t before = k, after = k;
-	bool booted = clocks_is_boot(l->e[k]);
-
-	for (; before > 0 && !clocks_is_ring(l->e[before - 1]); before--)
-		booted |= clocks_is_boot(l->e[before - 1]) &&
-			  l->e[before - 1]->at_ms + CLOCKS_SET_MS > l->e[k - 1]->at_ms;
-	while (after < l->count && !clocks_is_ring(l->e[after]))
-		after++;
-	if (before == 0 || after == l->count)
-		return booted;
-	return l->e[after]->ring.seq > l->e[before - 1]->ring.seq;
-}
-
-/* A clock is usually set soon after a boot. If it was ahead until this step, the lines since the
- * boot move back.  returns: whether there was such a boot, and room for them. */
-static bool clocks_undo_lead(const struct lines *l, size_t k)
-{
-	uint64_t before_ms = l->e[k - 1]->at_ms, by_ms = before_ms - l->e[k]->at_ms;
-	size_t boot = k - 1;
-
-	while (boot > 0 && !clocks_is_boot(l->e[boot]) &&
-	       l->e[boot]->at_ms + CLOCKS_SET_MS > before_ms)
-		boot--;
-	while (boot > 0 && clocks_is_boot(l->e[boot]) && clocks_is_boot(l->e[boot - 1]))
-		boot--;
-	if (!clocks_is_boot(l->e[boot]) || l->e[boot]->at_ms + CLOCKS_SET_MS <= before_ms ||
-	    l->e[boot]->at_ms < by_ms + (boot > 0 ? l->e[boot - 1]->at_ms : 0))
-		return false;
-	for (size_t i = boot; i < k; i++) {
-		l->e[i]->at_ms = timeline_earlier(l->e[i]->at_ms, by_ms);
-		l->e[i]->misdated = true;
-	}
-	return true;
-}
-
-/* The side of the step with fewer lines out of place had the wrong clock, or else the boot. Lines
- * that were behind are put just before the first line after the clock was set. */
-static void clocks_undo_step(const struct lines *l, size_t k)
-{
-	uint64_t before_ms = l->e[k - 1]->at_ms, after_ms = l->e[k]->at_ms, by_ms;
-	size_t first = k, end = k;
-
-	if (!clocks_is_boot(l->e[k]) && clocks_undo_lead(l, k))
-		return;
-	while (first > 0 && l->e[first - 1]->at_ms > after_ms)
-		first--;
-	while (end < l->count && l->e[end]->at_ms < before_ms)
-		end++;
-	if (!clocks_is_boot(l->e[k]) && k - first <= end - k) {
-		for (size_t i = first; i < k; i++)
-			l->e[i]->at_ms = after_ms;
-		return;
-	}
-	by_ms = end < l->count ? l->e[end]->at_ms - l->e[end - 1]->at_ms : before_ms - after_ms;
-	for (size_t i = k; i < end; i++) {
-		l->e[i]->at_ms = max_u64(l->e[i]->at_ms + by_ms, before_ms);
-		l->e[i]->misdated = true;
-	}
-}
-
-void clocks_keep_order(struct timeline *t, size_t first)
-{
-	for (uint32_t n = 0; n < t->node_count; n++) {
-		struct lines l = {};
-		size_t steps = 0;
-
-		for (size_t i = first; i < t->count; i++)
-			if (t->entry[i].node_id == t->node[n].id)
-				lines_add(&l, &t->entry[i]);
-		for (size_t k = 1; k < l.count; k++)
-			steps += clocks_steps_back(&l, k) ? 1 : 0;
-		/* Lines that were sorted by something else have no order to keep. */
-		for (size_t k = 1; k < l.count && steps <= 2 + l.count / 8; k++)
-			if (clocks_steps_back(&l, k) && clocks_was_wrong(&l, k))
-				clocks_undo_step(&l, k);
-		free(l.e);
-	}
-}
-
-/* ---- the clocks of several nodes ---- */
-
+/* The newest ring comes first. */
 static int clocks_compare_rings(const void *a, const void *b)
 {
-	const struct timeline_entry *const *x = a, *const *y = b;
+	const struct timeline_entry *x = (*(const struct stretch_line *const *)a)->e;
+	const struct timeline_entry *y = (*(const struct stretch_line *const *)b)->e;
 
-	if ((*x)->ring.seq != (*y)->ring.seq)
-		return (*x)->ring.seq < (*y)->ring.seq ? -1 : 1;
-	return ((*x)->ring.node_id > (*y)->ring.node_id) -
-	       ((*x)->ring.node_id < (*y)->ring.node_id);
+	if (x->ring.seq != y->ring.seq)
+		return x->ring.seq > y->ring.seq ? -1 : 1;
+	if (x->ring.node_id != y->ring.node_id)
+		return x->ring.node_id < y->ring.node_id ? -1 : 1;
+	return (x->node_id > y->node_id) - (x->node_id < y->node_id);
 }
 
-/* A cluster that was made again has the same rings again, so the nearest one counts.
- * out: by_ms, from this line to the same ring on one of these nodes.  returns: whether one has it.
- */
-static bool clocks_find_twin(const struct timeline *t, const struct lines *rings,
-			     const struct timeline_entry *e, uint64_t nodes, int64_t *by_ms)
+/* A cluster that was made again has the same rings again. Those tell nothing.
+ * in: twin, the lines of one ring, sorted by node. */
+static bool clocks_is_common(struct stretch_line *const *twin, size_t count)
 {
-	struct timeline_entry **k = bsearch(&e, rings->e, rings->count, sizeof(*rings->e),
-					    clocks_compare_rings);
-	bool found = false;
+	for (size_t i = 1; i < count; i++)
+		if (twin[i]->e->node_id == twin[i - 1]->e->node_id &&
+		    llabs((int64_t)(twin[i]->e->at_ms - twin[i - 1]->e->at_ms)) > CLOCKS_DOUBT_MS)
+			return false;
+	return twin[0]->e->node_id != twin[count - 1]->e->node_id;
+}
 
-	while (k != nullptr && k > rings->e && ring_same(&k[-1]->ring, &e->ring))
-		k--;
-	for (; k != nullptr && k < rings->e + rings->count && ring_same(&(*k)->ring, &e->ring);
-	     k++) {
-		int64_t ms = (int64_t)(*k)->at_ms - (int64_t)e->at_ms;
+/* What one log says about the time of a ring. A smaller `rank` is better. */
+struct clocks_vote {
+	uint32_t rank;
+	int64_t ms;
+	int64_t latest_ms; /* that leaves room for the lines until the next ring */
+};
 
-		if ((nodes & node_names_bit(t, (*k)->node_id)) == 0 || (*k)->misdated ||
-		    (found && llabs(ms) >= llabs(*by_ms)))
-			continue;
-		*by_ms = ms;
-		found = true;
+static struct clocks_vote clocks_ask(const struct timeline *t, const struct stretch_line *ring,
+				     const struct stretch_line *end)
+{
+	const struct stretch_line *next = ring + 1;
+	struct clocks_vote v = { .ms = ring->ms, .latest_ms = INT64_MAX };
+	int64_t lasts_ms = 0;
+	bool whole = true;
+
+	for (; next < end && !next->begins_log && !next[-1].common; next++) {
+		whole &= !next->cut;
+		lasts_ms += next->cut ? 0 : next->ms - next[-1].ms;
 	}
-	return found;
+	if (next[-1].common)
+		v.latest_ms = next[-1].ring_ms - lasts_ms;
+	whole &= next[-1].common;
+	v.ms = whole ? v.latest_ms : v.ms;
+	v.rank = (whole ? 0U : ring->behind ? 4U : 2U) + (ring->e->node_id == t->own_id ? 0U : 1U);
+	return v;
+}
+
+/* A difference that the other steps tolerate is left alone. */
+static void clocks_date_ring(const struct timeline *t, struct stretch_line *const *twin,
+			     size_t count, const struct stretch_line *end)
+{
+	struct clocks_vote best = { .rank = UINT32_MAX };
+	int64_t latest_ms = INT64_MAX;
+
+	for (size_t i = 0; i < count; i++) {
+		const struct clocks_vote v = clocks_ask(t, twin[i], end);
+
+		best = v.rank < best.rank ? v : best;
+		latest_ms = v.latest_ms < latest_ms ? v.latest_ms : latest_ms;
+	}
+	if (best.rank >= 2 && latest_ms < best.ms)
+		best.ms = latest_ms;
+	for (size_t i = 0; i < count; i++) {
+		struct stretch_line *l = twin[i];
+		bool agrees = llabs(best.ms - (int64_t)l->e->at_ms) <= TIMELINE_SKEW_MS;
+
+		l->common = true;
+		l->ring_ms = best.ms;
+		l->by_ms = (agrees ? (int64_t)l->e->at_ms : best.ms) - l->ms;
+	}
+}
+
+static void clocks_date_rings(const struct timeline *t, const struct stretch_lines *all)
+{
+	struct stretch_line **ring = nullptr;
+	size_t count = 0;
+
+	for (struct stretch_line *l = all->line; l < all->end; l++) {
+		if (l->e->fact != FACT_RING)
+			continue;
+		ring = timeline_grow(ring, count, sizeof(*ring));
+		ring[count++] = l;
+	}
+	if (count != 0)
+		qsort(ring, count, sizeof(*ring), clocks_compare_rings);
+	for (size_t i = 0, k = 0; i < count; i = k) {
+		while (k < count && ring_same(&ring[k]->e->ring, &ring[i]->e->ring))
+			k++;
+		if (clocks_is_common(ring + i, k - i))
+			clocks_date_ring(t, ring + i, k - i, all->end);
+	}
+	free(ring);
+}
+
+/* ---- the lines between them ---- */
+
+static struct stretch_line *clocks_next_ring(struct stretch_line *l, const struct stretch_line *end)
+{
+	while (l < end && !l->common)
+		l++;
+	return l;
+}
+
+static void clocks_move(struct stretch_line *l, const struct stretch_line *end, int64_t by_ms)
+{
+	for (; l < end; l++)
+		l->by_ms = by_ms;
+}
+
+/* A clock that has changed unseen has most likely done so in the longest pause.
+ * returns: the line after that pause. */
+static struct stretch_line *clocks_find_pause(struct stretch_line *ring,
+					      const struct stretch_line *last)
+{
+	struct stretch_line *best = ring + 1;
+
+	for (struct stretch_line *l = best; l <= last; l++)
+		best = l->ms - l[-1].ms > best->ms - best[-1].ms ? l : best;
+	return best;
+}
+
+/* A guest's clock is also set to make up for lost time. So a step that takes the clock away from
+ * the others is believed only if a ring confirms it. */
+static void clocks_check_steps(struct timeline *t, const struct stretch_line *ring,
+			       const struct stretch_line *last, int64_t until_ms)
+{
+	if (llabs(clocks_time(last) - (int64_t)last->e->at_ms) <= CLOCKS_DOUBT_MS)
+		return;
+	for (const struct stretch_line *l = ring; l <= last; l++)
+		if (l->e->fact == FACT_CLOCK)
+			clocks_doubt(t, clocks_time(l), until_ms);
+}
+
+/* Place the lines of a ring's stretch, up to the next common ring.  returns: their end. */
+static struct stretch_line *clocks_follow_ring(struct timeline *t, struct stretch_line *ring,
+					       const struct stretch_line *end)
+{
+	struct stretch_line *cut = ring + 1;
+
+	while (cut < end && !cut->cut && !cut->common)
+		cut++;
+	clocks_move(ring, cut, ring->by_ms);
+	if (cut < end && !cut->cut) {
+		clocks_move(clocks_find_pause(ring, cut), cut, cut->by_ms);
+		if (llabs((cut->ring_ms - cut->ms) - (ring->ring_ms - ring->ms)) > CLOCKS_DOUBT_MS)
+			clocks_doubt(t, ring->ring_ms, cut->ring_ms);
+	} else if (cut < end && !cut->starts && cut->ms < cut[-1].ms) {
+		const struct stretch_line *next = clocks_next_ring(cut, end);
+
+		clocks_doubt(t, ring->ring_ms, next < end ? next->ring_ms : INT64_MAX);
+	}
+	return cut;
+}
+
+/* A stretch without a ring moves like its neighbour, unless only that one's clock was behind. */
+static int64_t clocks_inherit(const struct stretch_line *l, const struct stretch_line *neighbour)
+{
+	return neighbour->behind && !l->behind ? 0 : neighbour->by_ms;
+}
+
+/* Place the lines before a fixed one, so that no stretch overlaps the next. */
+static void clocks_place_before(const struct stretch_line *first, struct stretch_line *fixed)
+{
+	for (struct stretch_line *l = fixed; l > first; l--) {
+		l[-1].by_ms = clocks_inherit(l - 1, l);
+		if (l->cut && clocks_time(l - 1) > clocks_time(l))
+			l[-1].by_ms = clocks_time(l) - l[-1].ms;
+	}
+}
+
+static void clocks_place_after(struct stretch_line *fixed, const struct stretch_line *end)
+{
+	for (struct stretch_line *l = fixed + 1; l < end; l++) {
+		l->by_ms = clocks_inherit(l, l - 1);
+		if (l->cut && clocks_time(l - 1) > clocks_time(l))
+			l->by_ms = clocks_time(l - 1) - l->ms;
+	}
+}
+
+/* The lines from one ring to the next have a cut. If they overlap there, the later ones give way,
+ * but not those that belong to the next ring. */
+static void clocks_join(struct timeline *t, struct stretch_line *ring, struct stretch_line *cut,
+			struct stretch_line *next)
+{
+	struct stretch_line *fixed = next;
+	int64_t excess_ms;
+
+	while (!fixed->cut)
+		fixed--;
+	clocks_place_before(cut, next);
+	/* Lines after a step back belong to the same run of Corosync. */
+	while (!cut->starts && cut < fixed)
+		cut++;
+	clocks_place_after(ring, cut);
+	excess_ms = clocks_time(cut - 1) - clocks_time(fixed);
+	if (excess_ms > CLOCKS_DOUBT_MS && cut - 1 > ring) {
+		clocks_move(clocks_find_pause(ring, cut - 1), cut,
+			    ring->by_ms - (clocks_time(cut - 1) - clocks_time(cut)));
+		clocks_doubt(t, ring->ring_ms, next->ring_ms);
+	}
+	clocks_check_steps(t, ring, cut - 1, next->ring_ms);
+}
+
+/* Each line stays between the common rings before and after it. */
+static void clocks_keep_order(struct stretch_line *first, struct stretch_line *end)
+{
+	int64_t ring_ms = INT64_MAX;
+
+	for (struct stretch_line *l = first + 1; l < end; l++)
+		if (!l->common && clocks_time(l) < clocks_time(l - 1) &&
+		    (l->by_ms != l[-1].by_ms || l->by_ms != 0))
+			l->by_ms = clocks_time(l - 1) - l->ms;
+	for (struct stretch_line *l = end; l-- > first;) {
+		if (l->common)
+			ring_ms = clocks_time(l);
+		else if (clocks_time(l) > ring_ms)
+			l->by_ms = ring_ms - 1 - l->ms;
+	}
+}
+
+/* Without a common ring, the newest line keeps its time. */
+static void clocks_place_log(struct timeline *t, struct stretch_line *first,
+			     struct stretch_line *end)
+{
+	struct stretch_line *ring = clocks_next_ring(first, end);
+
+	clocks_place_before(first, ring < end ? ring : end - 1);
+	while (ring < end) {
+		struct stretch_line *cut = clocks_follow_ring(t, ring, end);
+		struct stretch_line *next = clocks_next_ring(cut, end);
+
+		if (next == end) {
+			clocks_place_after(cut - 1, end);
+			clocks_check_steps(t, ring, cut - 1, INT64_MAX);
+		} else if (cut->cut) {
+			clocks_join(t, ring, cut, next);
+		}
+		ring = next;
+	}
+	clocks_keep_order(first, end);
+}
+
+/* ---- the other sources of a node ---- */
+
+static void clocks_note_shifts(struct timeline *t, const struct stretch_line *first,
+			       const struct stretch_line *end)
+{
+	struct timeline_shift *s = nullptr;
+
+	for (const struct stretch_line *l = first; l < end; l++) {
+		uint64_t at_ms = l->e->at_ms;
+		int64_t by_ms = clocks_time(l) - (int64_t)at_ms;
+
+		if (s == nullptr || s->by_ms != by_ms) {
+			t->shift = timeline_grow(t->shift, t->shift_count, sizeof(*s));
+			s = &t->shift[t->shift_count++];
+			*s = (struct timeline_shift){ l->e->node_id, at_ms, at_ms, by_ms };
+		}
+		s->last_ms = max_u64(s->last_ms, at_ms);
+	}
+}
+
+/* returns: the nearest shift of this node, or nullptr. */
+static const struct timeline_shift *clocks_find_shift(const struct timeline *t, uint32_t node_id,
+						      uint64_t at_ms)
+{
+	const struct timeline_shift *best = nullptr;
+	uint64_t best_ms = UINT64_MAX;
+
+	for (size_t i = t->shift_count; i-- > 0 && best_ms != 0;) {
+		const struct timeline_shift *s = &t->shift[i];
+		uint64_t ms = timeline_earlier(s->first_ms, at_ms) +
+			      timeline_earlier(at_ms, s->last_ms);
+
+		if (s->node_id == node_id && ms < best_ms) {
+			best = s;
+			best_ms = ms;
+		}
+	}
+	return best;
 }
 
 static uint64_t clocks_add(uint64_t at_ms, int64_t by_ms)
@@ -171,122 +337,60 @@ static uint64_t clocks_add(uint64_t at_ms, int64_t by_ms)
 	return by_ms < 0 ? timeline_earlier(at_ms, (uint64_t)-by_ms) : at_ms + (uint64_t)by_ms;
 }
 
-/* Lines whose clock was wrong get their time from a ring among them, as far as the node's lines
- * before and after them allow. */
-static void clocks_date_lines(struct timeline *t, const struct lines *rings, uint32_t node_id)
-{
-	struct lines l = {};
-
-	for (struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++)
-		if (e->node_id == node_id)
-			lines_add(&l, e);
-	for (size_t first = 1, end = 1; first < l.count; first = ++end) {
-		int64_t by_ms = 0;
-		bool found = false;
-
-		for (; end < l.count && l.e[end]->misdated; end++)
-			found = found || (clocks_is_ring(l.e[end]) &&
-					  clocks_find_twin(t, rings, l.e[end], UINT64_MAX, &by_ms));
-		for (size_t i = first; i < end && found; i++) {
-			uint64_t at_ms = max_u64(clocks_add(l.e[i]->at_ms, by_ms),
-						 l.e[i - 1]->at_ms);
-
-			l.e[i]->at_ms = end < l.count ? min_u64(at_ms, l.e[end]->at_ms) : at_ms;
-		}
-	}
-	free(l.e);
-}
-
-/* Between two rings, the clock has changed at a boot, or else at any time. A difference that the
- * other steps tolerate is left alone.  returns: the largest shift. */
-static uint64_t clocks_find_shifts(struct timeline *t, const struct lines *rings, uint32_t node_id,
-				   uint64_t aligned)
-{
-	uint64_t ring_ms = 0, boot_ms = 0, most_ms = 0;
-	int64_t last_ms = 0, by_ms = 0;
-
-	for (const struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++) {
-		if (e->node_id == node_id && clocks_is_boot(e))
-			boot_ms = e->at_ms;
-		if (e->node_id != node_id || !clocks_is_ring(e) || e->misdated ||
-		    !clocks_find_twin(t, rings, e, aligned, &by_ms))
-			continue;
-		if (llabs(by_ms - last_ms) > TIMELINE_SKEW_MS) {
-			uint64_t from_ms = boot_ms > ring_ms ? boot_ms : (ring_ms + e->at_ms) / 2;
-
-			t->shift = timeline_grow(t->shift, t->shift_count, sizeof(*t->shift));
-			t->shift[t->shift_count++] = (struct timeline_shift){
-				node_id, ring_ms != 0 ? from_ms : 0, by_ms
-			};
-			last_ms = by_ms;
-			most_ms = max_u64(most_ms, (uint64_t)llabs(by_ms));
-		}
-		ring_ms = e->at_ms;
-	}
-	return most_ms;
-}
-
 uint64_t clocks_correct(const struct timeline *t, uint32_t node_id, uint64_t at_ms)
 {
-	for (size_t i = t->shift_count; i-- > 0;) {
-		const struct timeline_shift *s = &t->shift[i];
+	const struct timeline_shift *s = clocks_find_shift(t, node_id, at_ms);
 
-		if (s->node_id == node_id && s->from_ms <= at_ms)
-			return clocks_add(at_ms, s->by_ms);
-	}
-	return at_ms;
+	return s != nullptr ? clocks_add(at_ms, s->by_ms) : at_ms;
 }
 
-static void clocks_shift(struct timeline *t, uint32_t node_id)
+static bool clocks_has_ring(const struct stretch_line *l, const struct stretch_line *end)
 {
-	uint64_t last_ms = 0;
-
-	for (struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++)
-		if (e->node_id == node_id)
-			e->at_ms = last_ms = max_u64(last_ms, clocks_correct(t, node_id, e->at_ms));
+	while (l < end && l->e->fact != FACT_RING)
+		l++;
+	return l < end;
 }
 
-/* returns: the index of the node whose clock counts: this node, or else the first with a ring. */
-static uint32_t clocks_choose(const struct timeline *t, const struct lines *rings)
+static void clocks_warn(const struct timeline *t)
 {
-	uint32_t chosen = NODES_MAX;
+	for (uint32_t n = 0; n < t->node_count; n++) {
+		uint64_t most_ms = 0;
 
-	for (size_t i = 0; i < rings->count; i++) {
-		uint32_t n = node_names_index(t, rings->e[i]->node_id);
-
-		if (n < NODES_MAX && rings->e[i]->node_id == t->own_id)
-			return n;
-		chosen = min_u32(chosen, n);
+		for (size_t i = 0; i < t->shift_count; i++)
+			if (t->shift[i].node_id == t->node[n].id)
+				most_ms = max_u64(most_ms, (uint64_t)llabs(t->shift[i].by_ms));
+		if (most_ms > TIMELINE_SKEW_MS)
+			command_warn(
+				"the clock of %s differed by up to %s; its times are corrected",
+				node_names_one(t, t->node[n].id), text_seconds(most_ms));
 	}
-	return chosen < NODES_MAX ? chosen : 0;
 }
 
+/* A trace, and a log without rings such as pacemaker.log, follow their node's log with rings. */
 void clocks_align(struct timeline *t)
 {
-	struct lines rings = {};
-	uint32_t first;
-	uint64_t aligned = 0;
+	const struct stretch_lines all = stretches_find(t);
 
-	for (struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++)
-		if (clocks_is_ring(e))
-			lines_add(&rings, e);
-	if (rings.count == 0)
-		return;
-	qsort(rings.e, rings.count, sizeof(*rings.e), clocks_compare_rings);
-	first = clocks_choose(t, &rings);
-	for (uint32_t n = 0; n < t->node_count; n++)
-		clocks_date_lines(t, &rings, t->node[n].id);
-	for (uint32_t k = 0; k < t->node_count; k++) {
-		uint32_t n = (first + k) % t->node_count;
-		uint64_t most_ms = clocks_find_shifts(t, &rings, t->node[n].id, aligned);
-
-		aligned |= slot_bit(n);
-		if (most_ms == 0)
-			continue;
-		clocks_shift(t, t->node[n].id);
-		command_warn("the clock of %s differed by up to %s; times are those of %s",
-			     node_names_one(t, t->node[n].id), text_seconds(most_ms),
-			     node_names_one(t, t->node[first].id));
+	clocks_date_rings(t, &all);
+	for (struct stretch_line *first = all.line, *end; first < all.end; first = end) {
+		end = stretches_end_of_log(first, all.end);
+		clocks_place_log(t, first, end);
+		if (clocks_has_ring(first, end))
+			clocks_note_shifts(t, first, end);
 	}
-	free(rings.e);
+	for (struct stretch_line *first = all.line, *end; first < all.end; first = end) {
+		bool follows;
+
+		end = stretches_end_of_log(first, all.end);
+		follows = !clocks_has_ring(first, end) &&
+			  clocks_find_shift(t, first->e->node_id, 0) != nullptr;
+		for (const struct stretch_line *l = first; l < end; l++)
+			l->e->at_ms = follows ? clocks_correct(t, l->e->node_id, l->e->at_ms)
+					      : clocks_add(0, clocks_time(l));
+	}
+	for (struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++)
+		if (e->phrase == nullptr)
+			e->at_ms = clocks_correct(t, e->node_id, e->at_ms);
+	free(all.line);
+	clocks_warn(t);
 }

@@ -239,7 +239,6 @@ void events_settle(struct timeline *t)
 {
 	if (t->count == 0)
 		return;
-	qsort(t->entry, t->count, sizeof(*t->entry), merge_compare);
 	clocks_align(t);
 	qsort(t->entry, t->count, sizeof(*t->entry), merge_compare);
 	merge_drop_repetitions(t);

@@ -9,6 +9,9 @@
 
 #define DIGITS "0123456789"
 
+/* More than a century: a clock may be set from 1970 to today. */
+static constexpr uint64_t PHRASE_MS_MAX = UINT64_C(1) << 42;
+
 const struct phrase phrases[] = {
 #define CAUSE(word, few, text) { .code = (word), .brief = (few), .meaning = (text) },
 #define SYMPTOM(word, few, text)                                                                   \
@@ -94,7 +97,7 @@ static size_t phrase_take(char placeholder, const char *text, struct phrase_valu
 		values->peer_id = (uint32_t)strtoul(text, nullptr, 10);
 		return strspn(text, DIGITS);
 	case 'm':
-		values->ms = min_u64(strtoull(text, nullptr, 10), UINT32_MAX);
+		values->ms = min_u64(strtoull(text, nullptr, 10), PHRASE_MS_MAX);
 		return values->ms != 0 ? strspn(text, DIGITS ".") : 0;
 	default:
 		return phrase_take_choice(placeholder, text);

@@ -27,6 +27,7 @@ enum timeline_fact {
 	FACT_FENCED,	/* a fencing has ended; yes: it has succeeded */
 	FACT_WITHDRAWN, /* qarb no longer wants the node evicted */
 	FACT_JOURNAL,	/* yes: the journal of this boot is persistent */
+	FACT_CLOCK,	/* the clock was set by span_ms; yes: forward */
 	FACT_DEAD,	/* only in a trace: the node writes no more heartbeats */
 	FACT_INSTANCE,	/* only in a trace: span_ms identifies a run of Corosync */
 	FACT_COUNT

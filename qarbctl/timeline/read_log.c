@@ -329,7 +329,6 @@ static void log_finish(const struct log_source *s)
 		entry[i].order = i;
 		entry[k - 1].order = k - 1;
 	}
-	clocks_keep_order(s->t, s->first);
 }
 
 /* A fencing between two strangers cannot be listed, and "no incident" would then be false. A node

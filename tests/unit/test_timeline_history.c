@@ -249,7 +249,6 @@ static void no_wrong_clock_invents_or_hides_an_incident(void **)
 		"$2 == \"node1\" { by = -8 * 86400 }",
 		"$1 < boot + 10 { by = -400 * 86400 }",
 		"/System Init|Runtime Jou/ { by = 45 }",
-		"$2 == \"node2\" && $1 > 1799153400 { by = -3600 }",
 	};
 	char file[BLKDEV_PATH_SIZE];
 

@@ -1,0 +1,145 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/timeline/stretches.h"
+
+#include <stdlib.h>
+
+enum { STRETCH_SET_MS = 600000 }; /* a clock is set within this time of a boot */
+
+static bool stretch_is_boot(const struct stretch_line *l)
+{
+	return l->e->fact == FACT_BOOT || l->e->fact == FACT_JOURNAL;
+}
+
+static bool stretch_steps_back(const struct stretch_line *l)
+{
+	return l->ms + TIMELINE_SKEW_MS < l[-1].ms;
+}
+
+static int stretch_compare_logs(const void *a, const void *b)
+{
+	const struct timeline_entry *x = ((const struct stretch_line *)a)->e;
+	const struct timeline_entry *y = ((const struct stretch_line *)b)->e;
+
+	if (x->source != y->source)
+		return x->source < y->source ? -1 : 1;
+	if (x->node_id != y->node_id)
+		return x->node_id < y->node_id ? -1 : 1;
+	return x < y ? -1 : 1;
+}
+
+static int stretch_compare_times(const void *a, const void *b)
+{
+	const struct stretch_line *x = a, *y = b;
+
+	return x->ms != y->ms ? (x->ms > y->ms) - (x->ms < y->ms) : stretch_compare_logs(a, b);
+}
+
+/* Lines that were sorted by something else have no order to keep. */
+static void stretch_sort_if_mixed(struct stretch_line *first, const struct stretch_line *end)
+{
+	size_t count = (size_t)(end - first), steps = 0;
+
+	for (const struct stretch_line *l = first + 1; l < end; l++)
+		steps += stretch_steps_back(l) ? 1 : 0;
+	if (steps > 2 + count / 8)
+		qsort(first, count, sizeof(*first), stretch_compare_times);
+}
+
+/* The lines since the boot get the time that the clock has after a step. qarbd logs that a moment
+ * late, so a line before its own can already have the new time. */
+static void stretch_undo_step(const struct stretch_line *first, struct stretch_line *step)
+{
+	int64_t by_ms = step->e->yes ? (int64_t)step->e->span_ms : -(int64_t)step->e->span_ms;
+
+	for (struct stretch_line *l = step; l > first; l--) {
+		if (stretch_is_boot(l) && !stretch_is_boot(l - 1))
+			break;
+		if (by_ms < 0 || l[-1].ms + by_ms <= step->ms + TIMELINE_SKEW_MS)
+			l[-1].ms += by_ms;
+	}
+}
+
+/* The time also goes back where two files were joined. The numbers of the rings tell that apart,
+ * and without them only a boot speaks for the clock. */
+static bool stretch_clock_was_wrong(const struct stretch_line *first, const struct stretch_line *l,
+				    const struct stretch_line *end)
+{
+	const struct stretch_line *before = l, *after = l;
+	bool booted = stretch_is_boot(l);
+
+	for (; before > first && before[-1].e->fact != FACT_RING; before--)
+		booted |= stretch_is_boot(before - 1) && before[-1].ms + STRETCH_SET_MS > l[-1].ms;
+	while (after < end && after->e->fact != FACT_RING)
+		after++;
+	if (before == first || after == end)
+		return booted;
+	return after->e->ring.seq > before[-1].e->ring.seq;
+}
+
+/* A clock that is behind at a boot usually catches up in one step. The lines until then are put
+ * just before the next one. */
+static void stretch_catch_up(struct stretch_line *boot, const struct stretch_line *end)
+{
+	struct stretch_line *set = boot;
+	int64_t by_ms = boot[-1].ms - boot->ms;
+
+	while (set < end && set->ms < boot[-1].ms)
+		set++;
+	if (set[-1].ms > boot->ms + STRETCH_SET_MS)
+		return;
+	if (set < end) {
+		set->cut = true;
+		by_ms = set->ms - set[-1].ms;
+	}
+	for (struct stretch_line *l = boot; l < set; l++) {
+		l->ms += by_ms;
+		l->behind = true;
+	}
+}
+
+/* While Corosync does not run, no qarbd logs a step. */
+static void stretch_cut_log(struct stretch_line *first, const struct stretch_line *end)
+{
+	stretch_sort_if_mixed(first, end);
+	for (struct stretch_line *l = first; l < end; l++)
+		if (l->e->fact == FACT_CLOCK)
+			stretch_undo_step(first, l);
+	first->begins_log = first->cut = true;
+	for (struct stretch_line *l = first + 1; l < end; l++) {
+		l->starts = stretch_is_boot(l) || l->e->fact == FACT_START;
+		l->cut |= l->starts || stretch_steps_back(l);
+		if (!stretch_steps_back(l))
+			continue;
+		l->begins_log = !stretch_clock_was_wrong(first, l, end);
+		if (!l->begins_log && l->starts)
+			stretch_catch_up(l, end);
+	}
+}
+
+struct stretch_lines stretches_find(const struct timeline *t)
+{
+	struct stretch_lines all = { .line = calloc(t->count + 1, sizeof(*all.line)) };
+
+	if (all.line == nullptr)
+		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
+	all.end = all.line;
+	for (struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++)
+		if (e->phrase != nullptr && e->node_id != 0)
+			*all.end++ = (struct stretch_line){ .e = e, .ms = (int64_t)e->at_ms };
+	qsort(all.line, (size_t)(all.end - all.line), sizeof(*all.line), stretch_compare_logs);
+	for (struct stretch_line *first = all.line, *end = first; first < all.end; first = end) {
+		while (end < all.end && end->e->source == first->e->source &&
+		       end->e->node_id == first->e->node_id)
+			end++;
+		stretch_cut_log(first, end);
+	}
+	return all;
+}
+
+struct stretch_line *stretches_end_of_log(struct stretch_line *l, const struct stretch_line *end)
+{
+	do
+		l++;
+	while (l < end && !l->begins_log);
+	return l;
+}
