@@ -18,7 +18,7 @@ lab_evicting_pair()
 # lab_system_disk NODE [DIRECTORY]
 lab_system_disk()
 {
-	local image=$LAB_RAM/$1/system.img loop
+	local image=$LAB_RAM/$1/system.img directories=${2:-/var/log/pacemaker /var/lib/pacemaker} loop
 	truncate -s 64M "$image"
 	lab_need mkfs.ext4 mkfs.ext4 -q "$image"
 	loop=$(losetup --find --show "$image")
@@ -28,9 +28,9 @@ lab_system_disk()
 		for d in $2; do
 			cp -a --parents $d /mnt
 			mount --bind /mnt$d $d
-		done' sh "$(stat -c '%Hr %Lr' "$loop")" "${2:-/var/log/pacemaker /var/lib/pacemaker}" || :
+		done' sh "$(stat -c '%Hr %Lr' "$loop")" "$directories" || :
 	losetup --detach "$loop"
-	lab_in "$1" mountpoint -q /var/lib/pacemaker || lab_fail "$1 has got no system disk"
+	lab_in "$1" mountpoint -q "${directories##* }" || lab_fail "$1 has got no system disk"
 }
 
 # All writes to that filesystem hang, and no process gets a signal. Not even a kill ends such a write. So a process

@@ -5,7 +5,8 @@
 SCENARIO_TEXT="one round of the benchmark with many services"
 LAB_DC=node2
 LAB_SERVICES=1
-LAB_MEASURE=health # health | crm_mon | failover | eviction
+LAB_MEASURE=health # health | crm_mon | failover | away | eviction
+LAB_FROZEN=no      # yes: all writes to node2's /var/lib/qarb hang
 
 AGENT="class='ocf' provider='qarbtest' type='tiny'"
 # Pacemaker's digests of no parameters, and of a monitor's default timeout.
@@ -108,6 +109,16 @@ measure_failover()
 	echo $(($(daemons_ms node2) - before)) >"$LAB_DIR/ms"
 }
 
+measure_away()
+{
+	lab_expect fenced node1
+	lab_expect service start:node2
+	lab_power_off node1
+	local from=${EPOCHREALTIME/[.,]/}
+	lab_require 600 "node2 runs all services" node2_runs_all
+	echo $(((${EPOCHREALTIME/[.,]/} - from) / 1000)) >"$LAB_DIR/ms"
+}
+
 measure_eviction()
 {
 	lab_expect fenced node1
@@ -119,9 +130,12 @@ measure_eviction()
 	lab_require 300 "node2 serves" lab_service_runs node2
 }
 
+scenario_boot() { [[ $LAB_FROZEN == no ]] || lab_system_disk node2 /var/lib/qarb; }
+
 scenario()
 {
 	[[ $LAB_BRIDGE == no ]] || scene_bridges
 	add_services
+	[[ $LAB_FROZEN == no ]] || lab_system_stall node2 200
 	"measure_$LAB_MEASURE"
 }
