@@ -254,6 +254,18 @@ static bool cause_is_fencing(const struct timeline_incident *i)
 	return token == nullptr || token > i->first;
 }
 
+/* A line that names a cause speaks for itself. That there is none, or that a journal has ended in
+ * time, can also come from a wrong clock. */
+static bool cause_needs_clocks(const struct timeline *t, const struct timeline_incident *i)
+{
+	const struct timeline_entry *loss = i->loss;
+
+	if (loss == nullptr || (!i->cause.group->symptom && i->cause.line != i->boot))
+		return false;
+	return clocks_are_in_doubt(t, i->node_id, loss->at_ms) ||
+	       clocks_are_in_doubt(t, loss->node_id, loss->at_ms);
+}
+
 void cause_explain(const struct timeline *t, struct timeline_incident *i)
 {
 	if (cause_is_fencing(i)) {
@@ -271,8 +283,7 @@ void cause_explain(const struct timeline *t, struct timeline_incident *i)
 		i->cause = cause_from(t, i->node_id, i->boot);
 		i->before = true;
 	}
-	if (!i->before && clocks_are_in_doubt(t, i->first->at_ms,
-					      max_u64(i->first->at_ms, timeline_time(i->loss))))
+	if (cause_needs_clocks(t, i))
 		i->cause = (struct timeline_cause){ .node_id = i->node_id,
 						    .group = phrase_with_code("clock-changed"),
 						    .others = i->cause.others };

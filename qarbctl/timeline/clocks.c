@@ -5,7 +5,7 @@
  *
  * So the common rings are dated first, from the newest one back, by a log that has no cut between
  * two of them. Each stretch then moves with its ring. Where the logs contradict each other, a clock
- * has changed at an unknown moment, and that time is in doubt.
+ * has changed at an unknown moment, and that time is in doubt. bursts.c gives the time of day.
  */
 #include <stdlib.h>
 
@@ -21,28 +21,11 @@ struct timeline_shift {
 	int64_t by_ms;
 };
 
+/* In this time, the node's lines have no certain order with those of the others. */
 struct timeline_doubt {
-	int64_t from_ms, to_ms;
+	uint32_t node_id;
+	uint64_t from_ms, to_ms;
 };
-
-static int64_t clocks_time(const struct stretch_line *l)
-{
-	return l->ms + l->by_ms;
-}
-
-static void clocks_doubt(struct timeline *t, int64_t from_ms, int64_t to_ms)
-{
-	t->doubt = timeline_grow(t->doubt, t->doubt_count, sizeof(*t->doubt));
-	t->doubt[t->doubt_count++] = (struct timeline_doubt){ from_ms, to_ms };
-}
-
-bool clocks_are_in_doubt(const struct timeline *t, uint64_t from_ms, uint64_t to_ms)
-{
-	for (size_t i = 0; i < t->doubt_count; i++)
-		if (t->doubt[i].from_ms < (int64_t)to_ms && t->doubt[i].to_ms > (int64_t)from_ms)
-			return true;
-	return false;
-}
 
 /* ---- the common rings ---- */
 
@@ -85,13 +68,13 @@ static struct clocks_vote clocks_ask(const struct timeline *t, const struct stre
 	int64_t lasts_ms = 0;
 	bool whole = true;
 
-	for (; next < end && !next->begins_log && !next[-1].common; next++) {
+	for (; next < end && !next->begins_log && next[-1].ring_ms == 0; next++) {
 		whole &= !next->cut;
 		lasts_ms += next->cut ? 0 : next->ms - next[-1].ms;
 	}
-	if (next[-1].common)
+	if (next[-1].ring_ms != 0)
 		v.latest_ms = next[-1].ring_ms - lasts_ms;
-	whole &= next[-1].common;
+	whole &= next[-1].ring_ms != 0;
 	v.ms = whole ? v.latest_ms : v.ms;
 	v.rank = (whole ? 0U : ring->behind ? 4U : 2U) + (ring->e->node_id == t->own_id ? 0U : 1U);
 	return v;
@@ -116,10 +99,28 @@ static void clocks_date_ring(const struct timeline *t, struct stretch_line *cons
 		struct stretch_line *l = twin[i];
 		bool agrees = llabs(best.ms - (int64_t)l->e->at_ms) <= TIMELINE_SKEW_MS;
 
-		l->common = true;
 		l->ring_ms = best.ms;
 		l->by_ms = (agrees ? (int64_t)l->e->at_ms : best.ms) - l->ms;
 	}
+}
+
+static void clocks_mark_ring(struct stretch_line *const *twin, size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		twin[i]->common = true;
+		for (size_t k = 0; k < count; k++)
+			twin[i]->agreed |= twin[k]->e->node_id != twin[i]->e->node_id &&
+					   llabs(twin[k]->ms - twin[i]->ms) <= TIMELINE_SKEW_MS;
+	}
+}
+
+static size_t clocks_count_twins(struct stretch_line *const *ring, size_t rest)
+{
+	size_t count = 1;
+
+	while (count < rest && ring_same(&ring[count]->e->ring, &ring[0]->e->ring))
+		count++;
+	return count;
 }
 
 static void clocks_date_rings(const struct timeline *t, const struct stretch_lines *all)
@@ -135,11 +136,16 @@ static void clocks_date_rings(const struct timeline *t, const struct stretch_lin
 	}
 	if (count != 0)
 		qsort(ring, count, sizeof(*ring), clocks_compare_rings);
-	for (size_t i = 0, k = 0; i < count; i = k) {
-		while (k < count && ring_same(&ring[k]->e->ring, &ring[i]->e->ring))
-			k++;
-		if (clocks_is_common(ring + i, k - i))
-			clocks_date_ring(t, ring + i, k - i, all->end);
+	for (size_t i = 0, twins; i < count; i += twins) {
+		twins = clocks_count_twins(ring + i, count - i);
+		if (clocks_is_common(ring + i, twins))
+			clocks_mark_ring(ring + i, twins);
+	}
+	stretches_cut(all);
+	for (size_t i = 0, twins; i < count; i += twins) {
+		twins = clocks_count_twins(ring + i, count - i);
+		if (ring[i]->common)
+			clocks_date_ring(t, ring + i, twins, all->end);
 	}
 	free(ring);
 }
@@ -171,20 +177,16 @@ static struct stretch_line *clocks_find_pause(struct stretch_line *ring,
 	return best;
 }
 
-/* A guest's clock is also set to make up for lost time. So a step that takes the clock away from
- * the others is believed only if a ring confirms it. */
-static void clocks_check_steps(struct timeline *t, const struct stretch_line *ring,
-			       const struct stretch_line *last, int64_t until_ms)
+/* in: ring, after which the doubt begins. It ends with the next common one. */
+static void clocks_doubt(struct stretch_line *ring, const struct stretch_line *end)
 {
-	if (llabs(clocks_time(last) - (int64_t)last->e->at_ms) <= CLOCKS_DOUBT_MS)
-		return;
-	for (const struct stretch_line *l = ring; l <= last; l++)
-		if (l->e->fact == FACT_CLOCK)
-			clocks_doubt(t, clocks_time(l), until_ms);
+	do
+		ring->doubtful = true;
+	while (++ring < end && !ring->common);
 }
 
 /* Place the lines of a ring's stretch, up to the next common ring.  returns: their end. */
-static struct stretch_line *clocks_follow_ring(struct timeline *t, struct stretch_line *ring,
+static struct stretch_line *clocks_follow_ring(struct stretch_line *ring,
 					       const struct stretch_line *end)
 {
 	struct stretch_line *cut = ring + 1;
@@ -195,11 +197,9 @@ static struct stretch_line *clocks_follow_ring(struct timeline *t, struct stretc
 	if (cut < end && !cut->cut) {
 		clocks_move(clocks_find_pause(ring, cut), cut, cut->by_ms);
 		if (llabs((cut->ring_ms - cut->ms) - (ring->ring_ms - ring->ms)) > CLOCKS_DOUBT_MS)
-			clocks_doubt(t, ring->ring_ms, cut->ring_ms);
+			clocks_doubt(ring, end);
 	} else if (cut < end && !cut->starts && cut->ms < cut[-1].ms) {
-		const struct stretch_line *next = clocks_next_ring(cut, end);
-
-		clocks_doubt(t, ring->ring_ms, next < end ? next->ring_ms : INT64_MAX);
+		clocks_doubt(ring, end);
 	}
 	return cut;
 }
@@ -215,8 +215,8 @@ static void clocks_place_before(const struct stretch_line *first, struct stretch
 {
 	for (struct stretch_line *l = fixed; l > first; l--) {
 		l[-1].by_ms = clocks_inherit(l - 1, l);
-		if (l->cut && clocks_time(l - 1) > clocks_time(l))
-			l[-1].by_ms = clocks_time(l) - l[-1].ms;
+		if (l->cut && stretch_time(l - 1) > stretch_time(l))
+			l[-1].by_ms = stretch_time(l) - l[-1].ms;
 	}
 }
 
@@ -224,14 +224,14 @@ static void clocks_place_after(struct stretch_line *fixed, const struct stretch_
 {
 	for (struct stretch_line *l = fixed + 1; l < end; l++) {
 		l->by_ms = clocks_inherit(l, l - 1);
-		if (l->cut && clocks_time(l - 1) > clocks_time(l))
-			l->by_ms = clocks_time(l - 1) - l->ms;
+		if (l->cut && stretch_time(l - 1) > stretch_time(l))
+			l->by_ms = stretch_time(l - 1) - l->ms;
 	}
 }
 
 /* The lines from one ring to the next have a cut. If they overlap there, the later ones give way,
  * but not those that belong to the next ring. */
-static void clocks_join(struct timeline *t, struct stretch_line *ring, struct stretch_line *cut,
+static void clocks_join(struct stretch_line *ring, struct stretch_line *cut,
 			struct stretch_line *next)
 {
 	struct stretch_line *fixed = next;
@@ -244,13 +244,12 @@ static void clocks_join(struct timeline *t, struct stretch_line *ring, struct st
 	while (!cut->starts && cut < fixed)
 		cut++;
 	clocks_place_after(ring, cut);
-	excess_ms = clocks_time(cut - 1) - clocks_time(fixed);
+	excess_ms = stretch_time(cut - 1) - stretch_time(fixed);
 	if (excess_ms > CLOCKS_DOUBT_MS && cut - 1 > ring) {
 		clocks_move(clocks_find_pause(ring, cut - 1), cut,
-			    ring->by_ms - (clocks_time(cut - 1) - clocks_time(cut)));
-		clocks_doubt(t, ring->ring_ms, next->ring_ms);
+			    ring->by_ms - (stretch_time(cut - 1) - stretch_time(cut)));
+		clocks_doubt(ring, next);
 	}
-	clocks_check_steps(t, ring, cut - 1, next->ring_ms);
 }
 
 /* Each line stays between the common rings before and after it. */
@@ -259,40 +258,63 @@ static void clocks_keep_order(struct stretch_line *first, struct stretch_line *e
 	int64_t ring_ms = INT64_MAX;
 
 	for (struct stretch_line *l = first + 1; l < end; l++)
-		if (!l->common && clocks_time(l) < clocks_time(l - 1) &&
+		if (!l->common && stretch_time(l) < stretch_time(l - 1) &&
 		    (l->by_ms != l[-1].by_ms || l->by_ms != 0))
-			l->by_ms = clocks_time(l - 1) - l->ms;
+			l->by_ms = stretch_time(l - 1) - l->ms;
 	for (struct stretch_line *l = end; l-- > first;) {
 		if (l->common)
-			ring_ms = clocks_time(l);
-		else if (clocks_time(l) > ring_ms)
+			ring_ms = stretch_time(l);
+		else if (stretch_time(l) > ring_ms)
 			l->by_ms = ring_ms - 1 - l->ms;
 	}
 }
 
 /* Without a common ring, the newest line keeps its time. */
-static void clocks_place_log(struct timeline *t, struct stretch_line *first,
-			     struct stretch_line *end)
+static void clocks_place_log(struct stretch_line *first, struct stretch_line *end)
 {
 	struct stretch_line *ring = clocks_next_ring(first, end);
 
 	clocks_place_before(first, ring < end ? ring : end - 1);
 	while (ring < end) {
-		struct stretch_line *cut = clocks_follow_ring(t, ring, end);
+		struct stretch_line *cut = clocks_follow_ring(ring, end);
 		struct stretch_line *next = clocks_next_ring(cut, end);
 
-		if (next == end) {
+		if (next == end)
 			clocks_place_after(cut - 1, end);
-			clocks_check_steps(t, ring, cut - 1, INT64_MAX);
-		} else if (cut->cut) {
-			clocks_join(t, ring, cut, next);
-		}
+		else if (cut->cut)
+			clocks_join(ring, cut, next);
 		ring = next;
 	}
 	clocks_keep_order(first, end);
 }
 
-/* ---- the other sources of a node ---- */
+/* ---- the results ---- */
+
+static void clocks_note_doubts(struct timeline *t, const struct stretch_line *first,
+			       const struct stretch_line *end)
+{
+	for (const struct stretch_line *l = first; l < end; l++) {
+		if (!l->doubtful)
+			continue;
+		if (l == first || !l[-1].doubtful) {
+			t->doubt = timeline_grow(t->doubt, t->doubt_count, sizeof(*t->doubt));
+			t->doubt[t->doubt_count++] = (struct timeline_doubt){
+				l->e->node_id, (uint64_t)stretch_time(l), 0
+			};
+		}
+		t->doubt[t->doubt_count - 1].to_ms = l + 1 < end ? (uint64_t)stretch_time(l + 1)
+								 : UINT64_MAX;
+	}
+}
+
+bool clocks_are_in_doubt(const struct timeline *t, uint32_t node_id, uint64_t at_ms)
+{
+	for (size_t i = 0; i < t->doubt_count; i++)
+		if (t->doubt[i].node_id == node_id && t->doubt[i].from_ms < at_ms &&
+		    at_ms < t->doubt[i].to_ms)
+			return true;
+	return false;
+}
 
 static void clocks_note_shifts(struct timeline *t, const struct stretch_line *first,
 			       const struct stretch_line *end)
@@ -301,33 +323,36 @@ static void clocks_note_shifts(struct timeline *t, const struct stretch_line *fi
 
 	for (const struct stretch_line *l = first; l < end; l++) {
 		uint64_t at_ms = l->e->at_ms;
-		int64_t by_ms = clocks_time(l) - (int64_t)at_ms;
 
-		if (s == nullptr || s->by_ms != by_ms) {
+		if (s == nullptr || llabs(s->by_ms - stretch_shift(l)) > TIMELINE_SKEW_MS / 2) {
 			t->shift = timeline_grow(t->shift, t->shift_count, sizeof(*s));
 			s = &t->shift[t->shift_count++];
-			*s = (struct timeline_shift){ l->e->node_id, at_ms, at_ms, by_ms };
+			*s = (struct timeline_shift){ l->e->node_id, at_ms, at_ms,
+						      stretch_shift(l) };
 		}
 		s->last_ms = max_u64(s->last_ms, at_ms);
 	}
 }
 
-/* returns: the nearest shift of this node, or nullptr. */
+/* A clock that was wrong for a moment has shown times of another day, so the shortest shift counts.
+ * returns: nullptr if no log of the node covers this time. */
 static const struct timeline_shift *clocks_find_shift(const struct timeline *t, uint32_t node_id,
 						      uint64_t at_ms)
 {
 	const struct timeline_shift *best = nullptr;
-	uint64_t best_ms = UINT64_MAX;
+	uint64_t best_ms = TIMELINE_REACTION_MS;
 
-	for (size_t i = t->shift_count; i-- > 0 && best_ms != 0;) {
+	for (size_t i = 0; i < t->shift_count; i++) {
 		const struct timeline_shift *s = &t->shift[i];
 		uint64_t ms = timeline_earlier(s->first_ms, at_ms) +
 			      timeline_earlier(at_ms, s->last_ms);
 
-		if (s->node_id == node_id && ms < best_ms) {
+		if (s->node_id != node_id || ms > best_ms)
+			continue;
+		if (best == nullptr || ms < best_ms ||
+		    s->last_ms - s->first_ms < best->last_ms - best->first_ms)
 			best = s;
-			best_ms = ms;
-		}
+		best_ms = ms;
 	}
 	return best;
 }
@@ -342,13 +367,6 @@ uint64_t clocks_correct(const struct timeline *t, uint32_t node_id, uint64_t at_
 	const struct timeline_shift *s = clocks_find_shift(t, node_id, at_ms);
 
 	return s != nullptr ? clocks_add(at_ms, s->by_ms) : at_ms;
-}
-
-static bool clocks_has_ring(const struct stretch_line *l, const struct stretch_line *end)
-{
-	while (l < end && l->e->fact != FACT_RING)
-		l++;
-	return l < end;
 }
 
 static void clocks_warn(const struct timeline *t)
@@ -366,27 +384,64 @@ static void clocks_warn(const struct timeline *t)
 	}
 }
 
-/* A trace, and a log without rings such as pacemaker.log, follow their node's log with rings. */
+static bool clocks_has_ring(const struct stretch_line *l, const struct stretch_line *end)
+{
+	while (l < end && l->e->fact != FACT_RING)
+		l++;
+	return l < end;
+}
+
+/* A log without rings, such as pacemaker.log, follows its node's log with rings if there is one. */
+static bool clocks_follows(const struct timeline *t, const struct stretch_line *first,
+			   const struct stretch_line *end, uint64_t with_rings)
+{
+	return (with_rings & node_names_bit(t, first->e->node_id)) != 0 &&
+	       !clocks_has_ring(first, end);
+}
+
+static void clocks_place_logs(const struct timeline *t, const struct stretch_lines *all,
+			      uint64_t with_rings)
+{
+	struct stretch_line **placed = nullptr;
+	size_t count = 0;
+
+	for (struct stretch_line *first = all->line, *end; first < all->end; first = end) {
+		end = stretches_end_of_log(first, all->end);
+		if (clocks_follows(t, first, end, with_rings))
+			continue;
+		clocks_place_log(first, end);
+		for (struct stretch_line *l = first; l < end; l++) {
+			placed = timeline_grow(placed, count, sizeof(*placed));
+			placed[count++] = l;
+		}
+	}
+	bursts_date(t, placed, count);
+	free(placed);
+}
+
 void clocks_align(struct timeline *t)
 {
-	const struct stretch_lines all = stretches_find(t);
+	const struct stretch_lines all = stretches_gather(t);
+	uint64_t with_rings = 0;
 
+	for (const struct stretch_line *l = all.line; l < all.end; l++)
+		with_rings |= l->e->fact == FACT_RING ? node_names_bit(t, l->e->node_id) : 0;
 	clocks_date_rings(t, &all);
+	clocks_place_logs(t, &all, with_rings);
 	for (struct stretch_line *first = all.line, *end; first < all.end; first = end) {
 		end = stretches_end_of_log(first, all.end);
-		clocks_place_log(t, first, end);
-		if (clocks_has_ring(first, end))
+		clocks_note_doubts(t, first, end);
+		if (!clocks_follows(t, first, end, with_rings))
 			clocks_note_shifts(t, first, end);
 	}
 	for (struct stretch_line *first = all.line, *end; first < all.end; first = end) {
 		bool follows;
 
 		end = stretches_end_of_log(first, all.end);
-		follows = !clocks_has_ring(first, end) &&
-			  clocks_find_shift(t, first->e->node_id, 0) != nullptr;
+		follows = clocks_follows(t, first, end, with_rings);
 		for (const struct stretch_line *l = first; l < end; l++)
 			l->e->at_ms = follows ? clocks_correct(t, l->e->node_id, l->e->at_ms)
-					      : clocks_add(0, clocks_time(l));
+					      : clocks_add(0, stretch_time(l));
 	}
 	for (struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++)
 		if (e->phrase == nullptr)

@@ -10,6 +10,11 @@ static bool stretch_is_boot(const struct stretch_line *l)
 	return l->e->fact == FACT_BOOT || l->e->fact == FACT_JOURNAL;
 }
 
+static bool stretch_starts(const struct stretch_line *l)
+{
+	return stretch_is_boot(l) || l->e->fact == FACT_START;
+}
+
 static bool stretch_steps_back(const struct stretch_line *l)
 {
 	return l->ms + TIMELINE_SKEW_MS < l[-1].ms;
@@ -40,22 +45,47 @@ static void stretch_sort_if_mixed(struct stretch_line *first, const struct stret
 	size_t count = (size_t)(end - first), steps = 0;
 
 	for (const struct stretch_line *l = first + 1; l < end; l++)
-		steps += stretch_steps_back(l) ? 1 : 0;
+		steps += stretch_steps_back(l) && l->e->fact != FACT_CLOCK ? 1 : 0;
 	if (steps > 2 + count / 8)
 		qsort(first, count, sizeof(*first), stretch_compare_times);
 }
 
-/* The lines since the boot get the time that the clock has after a step. qarbd logs that a moment
- * late, so a line before its own can already have the new time. */
-static void stretch_undo_step(const struct stretch_line *first, struct stretch_line *step)
+/* A step after a ring with equal times may be a mistake, or make up for time that a guest has lost.
+ * Only the next ring can tell. */
+static void stretch_doubt_steps(struct stretch_line *first, const struct stretch_line *end)
 {
-	int64_t by_ms = step->e->yes ? (int64_t)step->e->span_ms : -(int64_t)step->e->span_ms;
+	bool agreed = false, doubtful = false;
 
-	for (struct stretch_line *l = step; l > first; l--) {
-		if (stretch_is_boot(l) && !stretch_is_boot(l - 1))
-			break;
-		if (by_ms < 0 || l[-1].ms + by_ms <= step->ms + TIMELINE_SKEW_MS)
-			l[-1].ms += by_ms;
+	for (struct stretch_line *l = first; l < end; l++) {
+		if (l->common || stretch_starts(l)) {
+			agreed = l->agreed;
+			doubtful = false;
+		}
+		l->doubtful = doubtful |= agreed && l->e->fact == FACT_CLOCK;
+	}
+}
+
+/* The lines since the start get the time that the clock has after a step. qarbd logs that a moment
+ * late, so a line before its own can already have the new time. */
+static void stretch_undo_steps(const struct stretch_line *first, struct stretch_line *end)
+{
+	int64_t by_ms = 0, ahead_ms = 0, until_ms = INT64_MAX;
+
+	for (struct stretch_line *l = end; l-- > first;) {
+		int64_t step_ms = l->e->fact == FACT_CLOCK ? (int64_t)l->e->span_ms : 0;
+
+		if (l->ms <= until_ms) {
+			by_ms += ahead_ms;
+			ahead_ms = 0;
+		}
+		if (step_ms != 0 && l->e->yes && !l->doubtful) {
+			ahead_ms += step_ms;
+			until_ms = l->ms - step_ms + TIMELINE_SKEW_MS;
+		}
+		l->ms += by_ms;
+		by_ms -= l->e->yes ? 0 : step_ms;
+		if (l > first && stretch_starts(l) && !stretch_is_boot(l - 1))
+			by_ms = ahead_ms = 0;
 	}
 }
 
@@ -98,15 +128,13 @@ static void stretch_catch_up(struct stretch_line *boot, const struct stretch_lin
 }
 
 /* While Corosync does not run, no qarbd logs a step. */
-static void stretch_cut_log(struct stretch_line *first, const struct stretch_line *end)
+static void stretch_cut_log(struct stretch_line *first, struct stretch_line *end)
 {
-	stretch_sort_if_mixed(first, end);
-	for (struct stretch_line *l = first; l < end; l++)
-		if (l->e->fact == FACT_CLOCK)
-			stretch_undo_step(first, l);
-	first->begins_log = first->cut = true;
+	stretch_doubt_steps(first, end);
+	stretch_undo_steps(first, end);
+	first->cut = true;
 	for (struct stretch_line *l = first + 1; l < end; l++) {
-		l->starts = stretch_is_boot(l) || l->e->fact == FACT_START;
+		l->starts = stretch_starts(l);
 		l->cut |= l->starts || stretch_steps_back(l);
 		if (!stretch_steps_back(l))
 			continue;
@@ -116,7 +144,7 @@ static void stretch_cut_log(struct stretch_line *first, const struct stretch_lin
 	}
 }
 
-struct stretch_lines stretches_find(const struct timeline *t)
+struct stretch_lines stretches_gather(const struct timeline *t)
 {
 	struct stretch_lines all = { .line = calloc(t->count + 1, sizeof(*all.line)) };
 
@@ -131,9 +159,18 @@ struct stretch_lines stretches_find(const struct timeline *t)
 		while (end < all.end && end->e->source == first->e->source &&
 		       end->e->node_id == first->e->node_id)
 			end++;
-		stretch_cut_log(first, end);
+		stretch_sort_if_mixed(first, end);
+		first->begins_log = true;
 	}
 	return all;
+}
+
+void stretches_cut(const struct stretch_lines *all)
+{
+	for (struct stretch_line *first = all->line, *end; first < all->end; first = end) {
+		end = stretches_end_of_log(first, all->end);
+		stretch_cut_log(first, end);
+	}
 }
 
 struct stretch_line *stretches_end_of_log(struct stretch_line *l, const struct stretch_line *end)

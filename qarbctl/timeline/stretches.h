@@ -13,8 +13,9 @@ struct stretch_line {
 	bool cut;	 /* it begins a stretch */
 	bool starts;	 /* and does so with a boot, or with the start of Corosync */
 	bool behind;	 /* its clock has gone back, so `ms` only keeps the order */
-	/* For clocks.c. */
 	bool common;	 /* a ring that another node has logged, too */
+	bool agreed;	 /* and with the same time */
+	bool doubtful;	 /* its clock has changed by an unknown amount, or at an unknown moment */
 	int64_t ring_ms; /* when that was formed; 0: not known yet */
 	int64_t by_ms;	 /* what must be added to `ms` */
 };
@@ -24,9 +25,25 @@ struct stretch_lines {
 	struct stretch_line *line, *end;
 };
 
+static inline int64_t stretch_time(const struct stretch_line *l)
+{
+	return l->ms + l->by_ms;
+}
+
+/* returns: by how much the line has moved from the time that it was logged with. */
+static inline int64_t stretch_shift(const struct stretch_line *l)
+{
+	return stretch_time(l) - (int64_t)l->e->at_ms;
+}
+
 /* in: t, whose entries are in the order of reading.  returns: the caller frees `line`. */
-struct stretch_lines stretches_find(const struct timeline *t);
+struct stretch_lines stretches_gather(const struct timeline *t);
+/* The common rings must be marked. */
+void stretches_cut(const struct stretch_lines *all);
 /* returns: the line that begins the next log, or the end. */
 struct stretch_line *stretches_end_of_log(struct stretch_line *l, const struct stretch_line *end);
+
+/* bursts.c: add to each `by_ms` what gives the time of day. */
+void bursts_date(const struct timeline *t, struct stretch_line **line, size_t lines);
 
 #endif
