@@ -72,7 +72,8 @@ enum ev_kind {
 	EV_RENEWAL,
 };
 
-enum { EV_ORDER_BITS = 32 };
+/* A run can have 268 million events, and last 19 hours. */
+enum { EV_ORDER_BITS = 28 };
 
 /* key: the time and the place among the events of that time.  One comparison orders two events. */
 struct ev {
