@@ -5,7 +5,10 @@
  * after it. It knows that
  *
  *  - as an heir: both Pacemakers ran in a common ring, and it has had no boot and no refusal since;
- *  - as the last node: its peer is no heir. Only that is recorded for the next boot.
+ *  - as the last node: it is the primary, and its peer is no heir. That is recorded for the next
+ *    boot.
+ *
+ * A second record shows that the peer has been the primary after this node. Only the hold uses it.
  */
 #include "pair/rules.h"
 
@@ -37,11 +40,19 @@ static bool runs_pacemaker(const struct pair *p)
 	return bridge_facts_run_pacemaker(&p->bridge, p->unable, p->now_ms - p->start_ms);
 }
 
+static bool watches_roles(const struct pair *p)
+{
+	return p->policy.cold_start != COLD_START_ANY && p->bridge.has_roles;
+}
+
 static bool is_last(const struct pair *p)
 {
-	if (p->last.record == RECORD_AS_IT_IS)
-		return p->bridge.recorded_last;
-	return p->last.record == RECORD_WRITE;
+	return record_holds(p->last.record, p->bridge.recorded_last);
+}
+
+static bool has_old_data(const struct pair *p)
+{
+	return record_holds(p->last.old_data, p->bridge.recorded_outdated);
 }
 
 /* The peer must become no heir while the record may outlast a power cut. But a record that cannot
@@ -65,7 +76,6 @@ static bool is_heir(const struct pair *p)
 static void inherit_until(struct pair *p, uint64_t until_ms)
 {
 	p->last.heir = (struct pair_heir){ until_ms, p->host_life };
-	p->last.outdated = false;
 }
 
 /* Alone and without the vote, an heir can only hope that its peer has not served. */
@@ -75,19 +85,28 @@ static void inherit(struct pair *p)
 		      RULE(an_heir_without_the_vote_ends) ? p->now_ms + COLD_WAIT_MS : UINT64_MAX);
 }
 
+static void fall_behind(struct pair *p)
+{
+	p->last.was_primary = false;
+	if (watches_roles(p))
+		p->last.old_data = RECORD_WRITE;
+}
+
 static void give_way(struct pair *p)
 {
 	p->last.heir.until_ms = 0;
-	p->last.was_primary = false;
-	p->last.outdated = true;
 	p->last.record = RECORD_REMOVE;
+	fall_behind(p);
 }
 
 bool last_would_wait(const struct pair *p)
 {
-	if (p->policy.cold_start == COLD_START_ANY || !p->bridge.has_roles)
-		return false;
-	return !is_heir(p) && !is_last(p) && RULE(a_lone_node_must_know);
+	return watches_roles(p) && !is_heir(p) && !is_last(p) && RULE(a_lone_node_must_know);
+}
+
+bool last_is_outdated(const struct pair *p)
+{
+	return has_old_data(p) && last_would_wait(p);
 }
 
 bool last_bars(const struct pair *p)
@@ -133,17 +152,17 @@ static void follow_heir(struct pair *p, const struct pair_hello *its)
 		give_way(p);
 	else if (both_run || takes || !RULE(an_heir_needs_both_pacemakers))
 		inherit(p);
-	else if (peer_is_primary(its) && RULE(a_primary_outdates_its_peer))
-		p->last.outdated = true;
 }
 
 static void follow_record(struct pair *p, const struct pair_hello *its)
 {
-	bool hands_over = p->unable == UNABLE_SHUTDOWN && RULE(a_handover_ends_the_record);
+	/* Two Corosyncs need no vote, so that Pacemaker can promote at any time. */
+	bool may_promote = peer_runs_pacemaker(its) &&
+			   (runs_pacemaker(p) || RULE(any_other_pacemaker_ends_the_record));
 
-	if (peer_is_primary(its) && !is_primary(p))
-		p->last.was_primary = false;
-	if (peer_is_primary(its) || (peer_runs_pacemaker(its) && (runs_pacemaker(p) || hands_over)))
+	if (peer_is_primary(its) && !is_primary(p) && RULE(a_primary_outdates_its_peer))
+		fall_behind(p);
+	if (peer_is_primary(its) || may_promote)
 		p->last.record = RECORD_REMOVE;
 	else if (p->last.was_primary && unable_ends_pacemaker(its->unable) &&
 		 RULE(the_primary_is_last_after_a_stop))
@@ -164,25 +183,23 @@ static void run_together(struct pair *p)
 	follow_record(p, &p->peer.hello);
 }
 
-/* Then no fencing is reported. A bridge that restarts will report it. */
+/* Then no role and no fencing is reported. A bridge that restarts will report them. */
 static bool lacks_bridge(const struct pair *p)
 {
 	return !p->bridge.connected &&
 	       (!p->last.bridge.was_connected || !RULE(a_lost_bridge_fences_nobody));
 }
 
-/* Until it is fenced, a peer that is cut off from everything is still an heir. And a standby that
- * cannot fence is never promoted. */
+/* Until it is promoted, a standby has older data than its peer. Until it is fenced, a peer that is
+ * cut off from everything is still an heir. */
 static bool has_replaced_peer(const struct pair *p)
 {
-	if (p->last.was_primary && !RULE(a_primary_fences_before_it_is_last))
-		return true;
-	if (!p->last.was_primary && !RULE(the_vote_alone_makes_no_last_node))
-		return true;
-	if (!p->last.was_primary && (!runs_pacemaker(p) || !RULE(a_successor_is_last)))
+	if (lacks_bridge(p))
+		return runs_pacemaker(p);
+	if (!p->last.was_primary && RULE(only_a_primary_is_last))
 		return false;
-	return p->peer.fenced || unable_ends_pacemaker(p->peer.hello.unable) ||
-	       !p->bridge.fences_first || lacks_bridge(p) || decree_votes(&p->decree);
+	return p->peer.fenced || !peer_runs_pacemaker(&p->peer.hello) || !p->bridge.fences_first ||
+	       decree_votes(&p->decree) || !RULE(a_primary_fences_before_it_is_last);
 }
 
 static void run_alone(struct pair *p)
@@ -219,6 +236,8 @@ void last_run(struct pair *p)
 	if (l->record != RECORD_REMOVE)
 		l->removal_until_ms = p->now_ms + REMOVAL_AWAITED_MS;
 	l->was_primary = l->was_primary || is_primary(p);
+	if (is_primary(p) && has_old_data(p))
+		l->old_data = RECORD_REMOVE;
 	if (is_together(p))
 		run_together(p);
 	else if (is_alone(p))

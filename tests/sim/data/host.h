@@ -16,6 +16,7 @@ extern const bool host_has_qnetd; /* otherwise it has a witness or a disk */
 
 struct host_view {
 	bool corosync, daemon; /* they run */
+	bool has_started;      /* qarbd uses the arbiter. After a crash it first watches its slot */
 	bool is_previous;      /* qarbd is of the previous release */
 	/* What votequorum has announced last: */
 	uint32_t members;

@@ -13,8 +13,8 @@ mtype = { AS_IT_IS, WRITE, REMOVE }; /* what is to become of the record */
 mtype = { no_fault, a_lone_node_must_know, an_heir_needs_both_pacemakers, a_handover_makes_an_heir,
 	  a_primary_is_an_heir, the_last_node_has_no_heir, an_heir_outlasts_its_daemon,
 	  an_heir_ends_with_pacemaker, a_refusal_ends_an_heir, an_heir_without_the_vote_ends,
-	  a_primary_stays_an_heir, a_successor_is_last, the_vote_alone_makes_no_last_node,
-	  the_primary_is_last_after_a_stop, a_handover_ends_the_record, a_record_goes_first,
+	  a_primary_stays_an_heir, only_a_primary_is_last,
+	  the_primary_is_last_after_a_stop, any_other_pacemaker_ends_the_record, a_record_goes_first,
 	  a_record_that_stays_is_disowned, a_primary_fences_before_it_is_last };
 
 typedef machine {
@@ -79,7 +79,7 @@ inline follow_record()
 	WHEN(ME.its_primary && !ME.primary, ME.was_primary = 0);
 	if
 	:: ME.its_primary || (ME.its_pacemaker == RUNS && (ME.pacemaker == RUNS ||
-			      (ME.pacemaker == STOPS && RULE(a_handover_ends_the_record)))) ->
+			      RULE(any_other_pacemaker_ends_the_record))) ->
 		ME.record = REMOVE
 	:: else ->
 		WHEN(ME.was_primary && ME.its_pacemaker != RUNS &&
@@ -88,9 +88,8 @@ inline follow_record()
 }
 
 #define HAS_REPLACED_PEER \
-	(ME.was_primary -> ME.its_pacemaker != RUNS || !RULE(a_primary_fences_before_it_is_last) : \
-	 (ME.pacemaker == RUNS && RULE(a_successor_is_last) && ME.its_pacemaker != RUNS) || \
-	 !RULE(the_vote_alone_makes_no_last_node))
+	((ME.was_primary || !RULE(only_a_primary_is_last)) && \
+	 (ME.its_pacemaker != RUNS || !RULE(a_primary_fences_before_it_is_last)))
 
 inline run_alone()
 {
@@ -128,7 +127,7 @@ inline judge_waits()
 	     ME.due = 0; ME.due_after_boot = 0);
 	WHEN(PEER.vote || PEER.primary, ME.due_after_boot = 0);
 	WHEN(AT_REST && MAY_ACT && (ME.primary || (BESIDE && PEER.primary)), ME.due = 1);
-	WHEN(AT_REST && !UNFLUSHED(ME) && ((ME.vote && MAY_PROMOTE_ALONE && ME.due) ||
+	WHEN(AT_REST && !UNFLUSHED(ME) && ((ME.vote && ME.primary && MAY_PROMOTE_ALONE && ME.due) ||
 	     (ME.primary && link && PEER.pacemaker == OFF)), ME.due_after_boot = 1);
 	WHEN(BESIDE, ME.due_after_boot = 0);
 	assert(ASKS(ME) || !(ME.due || ME.due_after_boot))

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* pairsim: the host of a schedule with data, and the file in which qarbd records the last node. */
+/* pairsim: the host of a schedule with data, and the files in which qarbd records who served last.
+ */
 #include <string.h>
 
 #include "tests/sim/data/host.h"
@@ -8,6 +9,7 @@
 enum { FLUSH_MS = 300 };
 
 struct record {
+	struct rng *rng;
 	bool on_disk;
 	uint64_t flushed_ms; /* when the change that is under way reaches the disk; 0: none is */
 };
@@ -17,7 +19,8 @@ const bool host_has_qnetd = true;
 static struct world world;
 static struct plan plan;
 static struct host_faults faults;
-static struct record records[2];
+static struct record last_node[2], old_data[2];
+static struct rng old_data_rng; /* these frequent writes change no other draw of a seed */
 static struct host_view views[2];
 
 static void apply(enum fault fault, uint32_t i)
@@ -35,7 +38,9 @@ void host_open(struct rng *r, uint32_t, const struct release *previous, bool ver
 	plan.tie_breaker = (enum tie_breaker)rng_below(r, 2);
 	plan.previous[rng_below(r, 2)] = previous;
 	faults = (struct host_faults){};
-	memset(records, 0, sizeof(records));
+	last_node[0] = last_node[1] = (struct record){ .rng = &world.rng };
+	old_data[0] = old_data[1] = (struct record){ .rng = &old_data_rng };
+	old_data_rng = *r;
 	memset(views, 0, sizeof(views));
 	world_open(&world, &plan, rng_next(r), verbose);
 }
@@ -50,29 +55,36 @@ static bool runs_today(uint32_t i)
 }
 
 /* A change that has not been flushed is lost with the power. */
-static void run_record(uint32_t i)
+static void run_record(uint32_t i, struct record *r, enum record_order order, const char *name)
 {
-	struct record *r = &records[i];
-	enum record_order order = runs_today(i) ? world.node[i].daemon.pair.last.record
-						: RECORD_AS_IT_IS;
-	bool wanted = order == RECORD_AS_IT_IS ? r->on_disk : order == RECORD_WRITE;
+	bool wanted = runs_today(i) ? record_holds(order, r->on_disk) : r->on_disk;
 
 	if (wanted == r->on_disk || (faults.read_only & 1U << i) != 0)
 		r->flushed_ms = 0;
 	else if (r->flushed_ms == 0)
-		r->flushed_ms = world.now_ms + rng_below(&world.rng, FLUSH_MS);
+		r->flushed_ms = world.now_ms + rng_below(r->rng, FLUSH_MS);
 	if (r->flushed_ms != 0 && world.now_ms >= r->flushed_ms) {
-		world_say(&world, i, wanted ? "has its record" : "has no record");
+		world_say(&world, i, "%s the record %s", wanted ? "writes" : "removes", name);
 		r->on_disk = wanted;
 	}
-	world.node[i].facts.recorded_last = r->on_disk;
+}
+
+static void show_records(uint32_t i)
+{
+	world.node[i].facts.recorded_last = last_node[i].on_disk;
+	world.node[i].facts.recorded_outdated = old_data[i].on_disk;
 }
 
 const char *host_run_until(uint64_t now_ms)
 {
 	world_run_until(&world, now_ms);
-	run_record(0);
-	run_record(1);
+	for (uint32_t i = 0; i < 2; i++) {
+		const struct pair_last *l = &world.node[i].daemon.pair.last;
+
+		run_record(i, &last_node[i], l->record, "last-node");
+		run_record(i, &old_data[i], l->old_data, "old-data");
+		show_records(i);
+	}
 	return world.violation;
 }
 
@@ -122,7 +134,7 @@ struct host_view host_view(uint32_t i)
 		*v = (struct host_view){ .members = n->corosync.together ? 3 : 1U << i,
 					 .quorate = n->corosync.quorate };
 	v->corosync = n->corosync.life != 0;
-	v->daemon = n->runs;
+	v->daemon = v->has_started = n->runs;
 	v->is_previous = is_previous(n->release);
 	return *v;
 }
@@ -139,7 +151,7 @@ void host_report(uint32_t i, const struct bridge_facts *facts)
 	struct node *n = &world.node[i];
 
 	n->facts = *facts;
-	n->facts.recorded_last = records[i].on_disk;
+	show_records(i);
 	n->fences_first = facts->fences_first;
 }
 
