@@ -3,32 +3,48 @@
 
 #include "base/mutant.h"
 
-enum { HOLD_SILENCE_MS = 30000 }; /* a qarbd that is silent for longer does not just restart */
+enum {
+	HOLD_SILENCE_MS = 30000, /* a qarbd that is silent for longer does not just restart */
+	HOLD_READ_MS = 5000,	 /* for a member's write in a new ring, and this node's read */
+};
 
 struct hold hold_begin(uint64_t now_ms)
 {
 	return (struct hold){ .answered_ms = now_ms, .since_ms = now_ms };
 }
 
-bool hold_is_ready(const struct arb_status *s)
+static bool is_long_silent(const struct hold *h, const struct hold_facts *f)
 {
-	return s->quorate || !RULE(a_held_node_needs_quorum);
+	return f->now_ms >= h->answered_ms + HOLD_SILENCE_MS;
 }
 
-/* Does a member's Pacemaker shut down? That of a third member may not have started. */
-static bool others_shut_down(const struct arb_status *s)
+bool hold_is_ready(const struct hold *h, const struct hold_facts *f)
 {
-	const struct members *members = &s->view.members;
+	if (f->status == nullptr)
+		return is_long_silent(h, f);
+	return f->status->quorate || !RULE(a_held_node_needs_quorum);
+}
 
-	for (uint32_t i = 0; i < members->count; i++) {
-		uint32_t id = members->node_id[i];
-		const struct peer_status *p = disk_status_peer(&s->disk[0], id);
+/* A slot from an earlier ring may be from before a boot. But in the first seconds of a ring, this
+ * node may not have read a later one, or any. */
+static bool may_shut_down(const struct hold *h, const struct hold_facts *f, uint32_t node_id)
+{
+	const struct arb_status *s = f->status;
+	const struct peer_status *p = disk_status_peer(&s->disk[0], node_id);
+	bool is_early = f->now_ms < h->since_ms + HOLD_READ_MS && RULE(a_new_ring_hides_no_stop);
 
-		if (id != s->node_id && p != nullptr && p->unable == UNABLE_SHUTDOWN &&
-		    ring_same(&p->ring, &s->view.ring))
+	if (p == nullptr || ring_none(&p->ring))
+		return is_early;
+	return p->unable == UNABLE_SHUTDOWN && (is_early || ring_same(&p->ring, &s->view.ring));
+}
+
+static bool a_pacemaker_goes_on(const struct hold *h, const struct hold_facts *f)
+{
+	for (uint32_t i = 0; i < f->running.count; i++) {
+		if (!may_shut_down(h, f, f->running.node_id[i]))
 			return true;
 	}
-	return false;
+	return !RULE(a_stopping_pacemaker_is_not_joined);
 }
 
 static bool members_are_held(const struct hold_facts *f)
@@ -58,15 +74,15 @@ static bool vote_is_undecided(const struct hold_facts *f)
 static enum hold_reason hold_with_quorum(const struct hold *h, const struct hold_facts *f)
 {
 	const struct arb_status *s = f->status;
-	bool is_outdated = h->is_outdated && RULE(an_outdated_node_is_held);
+	bool is_outdated = s->outdated && RULE(an_outdated_node_is_held);
 
 	if (s->policy.cold_start == COLD_START_ANY || s->alone)
 		return HOLD_NONE;
 	/* A primary that stops would hand over before this node has got its data. */
-	if (f->pacemaker_runs && others_shut_down(s) && RULE(a_stopping_pacemaker_is_not_joined))
+	if (f->running.count != 0 && !a_pacemaker_goes_on(h, f))
 		return is_outdated ? HOLD_NEWER : HOLD_MEMBERS;
 	/* That Pacemaker decides anyway, and delays services until this node has joined. */
-	if (f->pacemaker_runs && RULE(a_running_pacemaker_ends_the_hold))
+	if (f->running.count != 0 && RULE(a_running_pacemaker_ends_the_hold))
 		return HOLD_NONE;
 	/* Release 1.1.0 may have decided ahead for such a ring. */
 	if (s->reason == REASON_COLD_START && RULE(a_waiting_ring_is_not_ahead))
@@ -80,17 +96,32 @@ static enum hold_reason hold_with_quorum(const struct hold *h, const struct hold
 	return is_outdated ? HOLD_NEWER : HOLD_MEMBERS;
 }
 
+/* Only qarbd can tell that a node may start without the others. One that has never answered may
+ * have no configuration. */
+static enum hold_reason hold_without_qarbd(const struct hold *h, const struct hold_facts *f)
+{
+	if (!is_long_silent(h, f))
+		return HOLD_QUORUM;
+	if (f->running.count != 0 || f->held.count >= h->awaited)
+		return HOLD_NONE;
+	return RULE(a_silent_daemon_frees_no_node) ? HOLD_SILENT : HOLD_NONE;
+}
+
 enum hold_reason hold_look(struct hold *h, const struct hold_facts *f)
 {
 	const struct arb_status *s = f->status;
 
 	if (s == nullptr)
-		return f->now_ms < h->answered_ms + HOLD_SILENCE_MS ? HOLD_QUORUM : HOLD_NONE;
+		return hold_without_qarbd(h, f);
 	h->answered_ms = f->now_ms;
+	h->awaited = s->policy.cold_start != COLD_START_ANY ? f->node_count : 0;
 	if ((!s->quorate || !ring_same(&h->ring, &s->view.ring)) &&
 	    RULE(the_hold_counts_from_quorum))
 		h->since_ms = f->now_ms;
+	/* A new qarbd must first find out again whether this node is outdated. */
+	if (h->incarnation != s->incarnation)
+		h->since_ms = f->now_ms;
 	h->ring = s->view.ring;
-	h->is_outdated = s->outdated || (h->is_outdated && RULE(the_hold_remembers_old_data));
+	h->incarnation = s->incarnation;
 	return s->quorate ? hold_with_quorum(h, f) : HOLD_QUORUM;
 }

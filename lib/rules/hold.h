@@ -16,26 +16,28 @@ enum hold_reason {
 	HOLD_QUORUM,
 	HOLD_MISSING, /* a node outside the ring may have newer data */
 	HOLD_MEMBERS, /* so may a member whose Pacemaker is not about to start */
-	HOLD_NEWER,   /* likewise, and this node is known to have older data */
+	HOLD_NEWER,   /* likewise, and no time ends this wait */
+	HOLD_SILENT,  /* qarbd does not answer, so all nodes must be about to start */
 };
 
 struct hold_facts {
 	uint64_t now_ms;
 	const struct arb_status *status; /* nullptr: qarbd does not answer */
 	uint32_t node_count;		 /* in the node list */
-	struct members held;		 /* the other nodes that are at this step */
-	bool pacemaker_runs;		 /* on another member */
+	struct members held;		 /* the nodes that are at this step, with this one */
+	struct members running;		 /* those whose Pacemaker runs */
 };
 
 struct hold {
 	uint64_t answered_ms; /* the last status of qarbd, or the start */
 	uint64_t since_ms;    /* since when this node has quorum in `ring` */
 	struct ring_id ring;
-	bool is_outdated; /* qarbd has said so. A new one must first find that out again */
+	uint64_t incarnation; /* of that qarbd */
+	uint32_t awaited;     /* without qarbd, so many nodes must be held */
 };
 
 /* Whether the others may count this node as held. It must be able to start with them. */
-bool hold_is_ready(const struct arb_status *s);
+bool hold_is_ready(const struct hold *h, const struct hold_facts *f);
 struct hold hold_begin(uint64_t now_ms);
 enum hold_reason hold_look(struct hold *h, const struct hold_facts *f);
 

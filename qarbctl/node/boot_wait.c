@@ -45,6 +45,8 @@ static const char *const boot_wait_sentences[] = {
 			  "which may have newer data"),
 	[HOLD_NEWER] = ("Pacemaker waits for its start on the other members, because this node "
 			"may have older data"),
+	[HOLD_SILENT] = ("Pacemaker waits for its start on all other nodes, because qarbd does not "
+			 "answer"),
 };
 
 /* A hook must go on if systemd does not answer.  returns: "" in that case. */
@@ -121,7 +123,7 @@ static void read_groups(cpg_handle_t *handle, struct hold_facts *f)
 		if (group_is(&member.group, BOOT_WAIT_HELD_GROUP))
 			(void)members_add(&f->held, member.nodeid);
 		if (group_is(&member.group, BOOT_WAIT_PACEMAKER_GROUP))
-			f->pacemaker_runs = true;
+			(void)members_add(&f->running, member.nodeid);
 	}
 	(void)cpg_iteration_finalize(all);
 }
@@ -135,7 +137,7 @@ static enum hold_reason boot_wait_look(struct hold *h, cpg_handle_t *groups)
 		f.status = &s->arb;
 		f.node_count = s->node_count;
 	}
-	if (s != nullptr && hold_is_ready(&s->arb))
+	if (hold_is_ready(h, &f))
 		read_groups(groups, &f);
 	else
 		leave_held_group(groups);

@@ -88,6 +88,7 @@ const struct ipc_status *__wrap_local_ask_qarbd(void)
 	s.arb.policy.cold_start = COLD_START_LAST;
 	s.arb.quorate = boot->quorum_s == 0 || has_passed(boot->quorum_s);
 	s.arb.view.members = (struct members){ 2, { 1, 2 } };
+	s.arb.disk[0].peer[0] = (struct peer_status){ .node_id = 1, .ring.seq = 4 };
 	return has_passed(boot->silent_s) ? nullptr : &s;
 }
 
@@ -253,7 +254,7 @@ static void the_orderly_end_of_a_long_run_brings_the_wait_back(void **)
 	play(&next, 1);
 }
 
-static void only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum(void **)
+static void no_time_ends_the_wait_for_quorum(void **)
 {
 	static const struct boot cases[] = {
 		{ .start_s = 0 },
@@ -262,7 +263,8 @@ static void only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum(v
 		  .start_s = 57,
 		  .cib = CIB("", "<bundle id='b'><podman promoted-max='1'/></bundle>") },
 		{ .quorum_s = NEVER, .ended_s = 40, .start_s = 40 },
-		{ .quorum_s = NEVER, .silent_s = 40, .start_s = 69 },
+		{ .quorum_s = NEVER, .silent_s = 40, .ended_s = 900, .start_s = 900 },
+		{ .quorum_s = NEVER, .silent_s = 40, .group = GROUP("crmd"), .start_s = 69 },
 	};
 
 	play(cases, ARRAY_SIZE(cases));
@@ -332,8 +334,7 @@ int main(void)
 		cmocka_unit_test(other_clusters_are_not_held),
 		cmocka_unit_test(there_is_no_wait_once_a_pacemaker_may_have_left_services),
 		cmocka_unit_test(the_orderly_end_of_a_long_run_brings_the_wait_back),
-		cmocka_unit_test(
-			only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum),
+		cmocka_unit_test(no_time_ends_the_wait_for_quorum),
 		cmocka_unit_test(only_two_groups_show_that_a_member_is_ready),
 		cmocka_unit_test(the_group_is_joined_only_with_quorum),
 		cmocka_unit_test(the_group_is_joined_again_after_a_restart_of_corosync),

@@ -22,6 +22,7 @@ static int begin(void **)
 	status.policy.cold_start = COLD_START_LAST;
 	status.view.ring = status.publication.ring = (struct ring_id){ .seq = 8 };
 	status.publication.answer = ANSWER_YES;
+	status.disk[0].peer[0] = (struct peer_status){ .node_id = 1, .ring = status.view.ring };
 	assert_true(members_add(&status.view.members, 1) && members_add(&status.view.members, 2));
 	facts = (struct hold_facts){ .status = &status, .node_count = 3 };
 	hold = hold_begin(0);
@@ -38,7 +39,7 @@ static void without_quorum_it_never_ends(void **)
 {
 	status.quorate = false;
 	status.policy.cold_start = COLD_START_ANY;
-	facts.pacemaker_runs = true;
+	assert_true(members_add(&facts.running, 1));
 	assert_int_equal(after(HOUR_MS), HOLD_QUORUM);
 	status.quorate = true;
 	assert_int_equal(after(1), HOLD_NONE);
@@ -55,9 +56,9 @@ static void it_ends_when_all_members_are_held(void **)
 static void a_running_pacemaker_or_the_administrator_ends_it(void **)
 {
 	status.outdated = true;
-	facts.pacemaker_runs = true;
+	assert_true(members_add(&facts.running, 1));
 	assert_int_equal(after(0), HOLD_NONE);
-	facts.pacemaker_runs = false;
+	facts.running.count = 0;
 	assert_int_equal(after(0), HOLD_NEWER);
 	status.alone = true;
 	assert_int_equal(after(0), HOLD_NONE);
@@ -67,19 +68,38 @@ static void a_pacemaker_that_shuts_down_does_not_end_it(void **)
 {
 	struct peer_status *peer = &status.disk[0].peer[0];
 
-	facts.pacemaker_runs = true;
-	*peer = (struct peer_status){ .node_id = 1, .unable = UNABLE_SHUTDOWN };
-	/* That slot is from before a boot. */
-	assert_int_equal(after(0), HOLD_NONE);
-	peer->ring = status.view.ring;
+	assert_true(members_add(&facts.running, 1));
+	peer->unable = UNABLE_SHUTDOWN;
 	assert_int_equal(after(0), HOLD_MEMBERS);
+	assert_int_equal(after(HOUR_MS), HOLD_MEMBERS);
 	/* A third member may only seem to run Pacemaker, for some seconds after its boot. */
 	assert_true(members_add(&status.view.members, 3));
 	peer[1] = (struct peer_status){ .node_id = 3, .ring = status.view.ring };
 	assert_int_equal(after(0), HOLD_MEMBERS);
+	assert_true(members_add(&facts.running, 3));
+	assert_int_equal(after(0), HOLD_NONE);
 	/* A Pacemaker that has just started still counts as stopped. */
+	facts.running.count = 1;
 	peer->unable = UNABLE_STOPPED;
 	assert_int_equal(after(0), HOLD_NONE);
+}
+
+static void an_old_or_unread_slot_counts_for_some_seconds(void **)
+{
+	static const struct peer_status peers[] = {
+		{ .node_id = 1, .unable = UNABLE_SHUTDOWN, .ring.seq = 4 },
+		{ .node_id = 1 },
+		{},
+	};
+
+	for (size_t i = 0; i < sizeof(peers) / sizeof(peers[0]); i++) {
+		(void)begin(nullptr);
+		assert_true(members_add(&facts.running, 1));
+		status.disk[0].peer[0] = peers[i];
+		assert_int_equal(after(0), HOLD_MEMBERS);
+		assert_int_equal(after(4999), HOLD_MEMBERS);
+		assert_int_equal(after(1), HOLD_NONE);
+	}
 }
 
 static void five_minutes_count_from_quorum_in_this_ring(void **)
@@ -118,12 +138,47 @@ static void a_barred_ring_is_held_even_with_a_vote(void **)
 	assert_int_equal(after(HOUR_MS), HOLD_MISSING);
 }
 
-static void it_outlasts_a_restart_of_qarbd_but_not_its_end(void **)
+static void a_new_qarbd_gets_five_minutes(void **)
+{
+	status.outdated = true;
+	assert_int_equal(after(0), HOLD_NEWER);
+	status.incarnation++;
+	status.outdated = false;
+	assert_int_equal(after(HOUR_MS), HOLD_MEMBERS);
+	assert_int_equal(after(COLD_WAIT_MS), HOLD_NONE);
+}
+
+static void without_qarbd_only_the_other_nodes_end_it(void **)
 {
 	assert_int_equal(after(HOUR_MS), HOLD_MEMBERS);
 	facts.status = nullptr;
 	assert_int_equal(after(29999), HOLD_QUORUM);
+	assert_false(hold_is_ready(&hold, &facts));
+	assert_int_equal(after(1), HOLD_SILENT);
+	assert_true(hold_is_ready(&hold, &facts));
+	facts.held = (struct members){ 2, { 1, 2 } };
+	assert_int_equal(after(HOUR_MS), HOLD_SILENT);
+	assert_true(members_add(&facts.held, 3));
+	assert_int_equal(after(0), HOLD_NONE);
+	facts.held.count = 0;
+	assert_true(members_add(&facts.running, 1));
+	assert_int_equal(after(0), HOLD_NONE);
+}
+
+static void it_ends_if_qarbd_never_answers(void **)
+{
+	facts.status = nullptr;
+	assert_int_equal(after(29999), HOLD_QUORUM);
 	assert_int_equal(after(1), HOLD_NONE);
+}
+
+static void with_cold_start_any_it_ends_with_qarbd(void **)
+{
+	status.quorate = false;
+	status.policy.cold_start = COLD_START_ANY;
+	assert_int_equal(after(0), HOLD_QUORUM);
+	facts.status = nullptr;
+	assert_int_equal(after(30000), HOLD_NONE);
 }
 
 int main(void)
@@ -133,11 +188,15 @@ int main(void)
 		cmocka_unit_test_setup(it_ends_when_all_members_are_held, begin),
 		cmocka_unit_test_setup(a_running_pacemaker_or_the_administrator_ends_it, begin),
 		cmocka_unit_test_setup(a_pacemaker_that_shuts_down_does_not_end_it, begin),
+		cmocka_unit_test_setup(an_old_or_unread_slot_counts_for_some_seconds, begin),
 		cmocka_unit_test_setup(five_minutes_count_from_quorum_in_this_ring, begin),
 		cmocka_unit_test_setup(no_time_frees_an_outdated_node, begin),
 		cmocka_unit_test_setup(quorum_without_the_vote_for_this_ring_is_not_enough, begin),
 		cmocka_unit_test_setup(a_barred_ring_is_held_even_with_a_vote, begin),
-		cmocka_unit_test_setup(it_outlasts_a_restart_of_qarbd_but_not_its_end, begin),
+		cmocka_unit_test_setup(a_new_qarbd_gets_five_minutes, begin),
+		cmocka_unit_test_setup(without_qarbd_only_the_other_nodes_end_it, begin),
+		cmocka_unit_test_setup(it_ends_if_qarbd_never_answers, begin),
+		cmocka_unit_test_setup(with_cold_start_any_it_ends_with_qarbd, begin),
 	};
 
 	return cmocka_run_group_tests(tests, nullptr, nullptr);

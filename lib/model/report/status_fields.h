@@ -112,7 +112,7 @@
 	X(MEMBER, 26, 11, uint32_t, bound_to) /* unused; it keeps its place in the message */ \
 	X(MEMBER, 27, 11, bool, pledging) /* unused; it keeps its place in the message */ \
 	X(MEMBER, 30, 15, uint32_t, last_primary) /* unused; it keeps its place in the message */ \
-	X(MEMBER, 31, 16, bool, outdated) /* another node is known to have served without it */ \
+	X(MEMBER, 31, 16, bool, outdated) /* no time may end its hold (rules/hold.h) */ \
 	X(NESTED, 5, 5, struct view view, walk_view(l, &r->view)) \
 	X(FIELD, 28, 12, bool, alone, \
 	  "Whether this node votes because of qarbctl alone, and so needs no arbiter.") \

@@ -60,23 +60,22 @@ static bool previous_is_held(const struct data *d, uint32_t i)
 static bool is_ready(const struct data *d, uint32_t i)
 {
 	static struct arb_status status;
+	struct hold_facts f = { .now_ms = d->now_ms };
 
 	if (d->machine[i].pacemaker != PACEMAKER_HELD)
 		return false;
 	if (d->machine[i].view.is_previous)
 		return d->machine[i].view.quorate;
-	return host_status(i, &status) && hold_is_ready(&status);
+	if (host_status(i, &status))
+		f.status = &status;
+	return hold_is_ready(&d->machine[i].hold, &f);
 }
 
 static bool is_held(struct data *d, uint32_t i)
 {
 	static struct arb_status status;
-	uint32_t others = partition_of(d, i) & ~bit_of(i);
-	struct hold_facts f = {
-		.now_ms = d->now_ms,
-		.node_count = d->nodes,
-		.pacemaker_runs = (others & machines_with(d, PACEMAKER_STARTED)) != 0,
-	};
+	uint32_t partition = partition_of(d, i);
+	struct hold_facts f = { .now_ms = d->now_ms, .node_count = d->nodes };
 
 	if (d->machine[i].view.is_previous)
 		return previous_is_held(d, i);
@@ -85,9 +84,14 @@ static bool is_held(struct data *d, uint32_t i)
 		return true;
 	if (host_status(i, &status))
 		f.status = &status;
-	for (EACH_NODE(k, d))
-		if ((others & bit_of(k)) != 0 && is_ready(d, k))
+	for (EACH_NODE(k, d)) {
+		if ((partition & bit_of(k)) == 0)
+			continue;
+		if (k == i || is_ready(d, k))
 			(void)members_add(&f.held, k + 1);
+		if (d->machine[k].pacemaker >= PACEMAKER_STARTED)
+			(void)members_add(&f.running, k + 1);
+	}
 	return hold_look(&d->machine[i].hold, &f) != HOLD_NONE;
 }
 
