@@ -1,14 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * data: the copies, and the judge "no commit is lost". It knows no rule of qarb. A promotion may
- * lose a batch only for a cost or a limit of safety.md, which find_excuse() lists.
+ * lose a batch only for a cost or a limit of safety.md, which find_excuse() lists. A loss by a
+ * known fault of costs.md does not fail the test, but is named and counted.
  */
 #include "base/check.h"
 #include "tests/sim/data/data.h"
 
 enum {
 	CATCH_UP_MS = 2000,
-	REMOVAL_MS = 7000,
+	RECORDED_MS = 1000,
+	DECISION_MS = 4000, /* a node that is alone keeps its old quorum for so long */
 	STARTED_MS = 15000, /* a new qarbd may not write at once */
 	NOTICED_MS = 16000, /* a node that rests has missed the arbiter */
 	SHOWN_MS = 2000,    /* for the bridge's report, and a write */
@@ -61,18 +63,30 @@ static const char *find_excuse(const struct data *d, const struct batch *b, uint
 		return "any-device: a node that was declared off has not stayed off";
 	if (b->by_previous || l->by_previous || d->machine[i].view.is_previous)
 		return "the previous release";
-	if ((d->commits.stale & bit_of(i)) != 0)
-		return "a known fault: its record could not be removed";
+	if (l->has_waited && l->had_previous)
+		return "the previous release has not recorded that it was behind";
 	if (l->met && l->has_run_on)
 		return "asynchronous: a failover";
 	if (l->came_first)
 		return "asynchronous: the standby has run all the time";
-	if (host_has_qnetd && l->was_cut_off && d->commits.cut_ms[i] >= b->begin_ms)
+	if (l->was_cut_off && d->commits.cut_ms[i] >= b->begin_ms &&
+	    (host_has_qnetd || b->end_ms < b->begin_ms + DECISION_MS))
 		return "asynchronous: the standby was cut off from everything";
-	if (l->has_waited && (l->met || l->was_blind || (host_has_qnetd && l->was_unfenced)))
+	if (l->has_waited && l->met && (!host_has_qnetd || !b->is_shown))
 		return "newest-data: the primary or its Pacemaker has not returned in time";
-	if (!host_has_qnetd && !b->is_shown && (d->commits.stopped_blind & bit_of(i)) == 0)
-		return "a known fault: the arbiter has not heard of that primary";
+	return nullptr;
+}
+
+static const char *find_known_fault(const struct data *d, const struct batch *b, uint32_t i)
+{
+	if ((d->commits.stale & bit_of(i)) != 0)
+		return "the disk was read-only";
+	if (host_has_qnetd || b->is_shown)
+		return nullptr;
+	if (b->lack[i].met)
+		return "the arbiter has not heard of the standby's primary";
+	if ((d->commits.stopped_blind & bit_of(i)) == 0)
+		return "the arbiter has not heard of the stopped node's successor";
 	return nullptr;
 }
 
@@ -121,6 +135,8 @@ static void excuse_failover(struct data *d, struct batch *b, uint32_t i)
 	b->may_be_lost = excuse != nullptr;
 	if (excuse != nullptr)
 		data_say(d, i, "may lose the commits since %u (%s)", (unsigned)b->begin_ms, excuse);
+	else if (b->known_fault == nullptr)
+		b->known_fault = find_known_fault(d, b, i);
 }
 
 /* returns: the nodes whose Pacemaker runs, unless node i can know that it shuts down. */
@@ -169,25 +185,33 @@ static void watch_lack(struct data *d, struct batch *b, uint32_t i)
 	if (runs)
 		return;
 	/* These are as they were when its Pacemaker started. */
+	l->has_waited = max_u64(held_ms, alone_ms) >= FIVE_MINUTES_LEAST_MS;
 	l->by_previous = m->view.is_previous;
-	l->was_blind = !host_has_qnetd && held_ms != 0 &&
-		       d->commits.reach_ms[i] < l->held_ms + STARTED_MS;
-	l->has_waited = max_u64(held_ms, host_has_qnetd ? 0 : alone_ms) >= FIVE_MINUTES_LEAST_MS;
+}
+
+static void judge_loss(struct data *d, struct batch *b, uint32_t i)
+{
+	bool is_needless = is_within_reach(d, b, i);
+
+	if (b->may_be_lost || (!is_needless && find_excuse(d, b, i) != nullptr))
+		return;
+	if (!is_needless && b->known_fault == nullptr)
+		b->known_fault = find_known_fault(d, b, i);
+	if (b->known_fault != nullptr)
+		d->known_fault = b->known_fault;
+	else
+		data_blame(d, "commits are lost: node %u lacks those of node %u since %u, %s",
+			   i + 1, b->writer + 1, (unsigned)b->begin_ms,
+			   b->lack[i].met ? "when it lagged" : "when it was away");
 }
 
 void commits_promote(struct data *d, uint32_t i)
 {
-	for (uint32_t n = 0; n < d->commits.count; n++) {
-		struct batch *b = &d->commits.batch[n];
-
-		if ((b->holders & bit_of(i)) == 0)
-			watch_lack(d, b, i);
-		if ((b->holders & bit_of(i)) == 0 && !b->may_be_lost &&
-		    (is_within_reach(d, b, i) || find_excuse(d, b, i) == nullptr))
-			data_blame(d,
-				   "commits are lost: node %u lacks those of node %u since %u, %s",
-				   i + 1, b->writer + 1, (unsigned)b->begin_ms,
-				   b->lack[i].met ? "when it lagged" : "when it was away");
+	for (struct batch *b = d->commits.batch; b < d->commits.batch + d->commits.count; b++) {
+		if ((b->holders & bit_of(i)) != 0)
+			continue;
+		watch_lack(d, b, i);
+		judge_loss(d, b, i);
 	}
 	remove_batches(d, is_lost);
 }
@@ -213,6 +237,7 @@ static void acknowledge(struct data *d, uint32_t primary)
 		.holders = bit_of(primary),
 		.beside = seems_beside(d, primary),
 		.begin_ms = d->now_ms,
+		.end_ms = d->now_ms,
 		.by_previous = d->machine[primary].view.is_previous,
 	};
 	uint32_t changed = 0;
@@ -225,17 +250,18 @@ static void acknowledge(struct data *d, uint32_t primary)
 		if (was_beside)
 			c->beside_ms[i] = d->now_ms;
 		b.lack[i].met = b.lack[i].has_run_on = was_beside;
+		b.lack[i].had_previous = d->machine[i].view.is_previous;
 		b.lack[i].was_cut_off = d->machine[i].pacemaker_ms <= c->beside_ms[i] &&
 					d->now_ms < c->beside_ms[i] + FIVE_MINUTES_MOST_MS;
-		b.lack[i].was_unfenced = d->now_ms < c->unfenced_ms[primary] + SHOWN_MS;
-		if (newest != nullptr && ((!b.lack[i].was_cut_off && newest->lack[i].was_cut_off) ||
-					  b.lack[i].was_unfenced != newest->lack[i].was_unfenced))
+		if (newest != nullptr && !b.lack[i].was_cut_off && newest->lack[i].was_cut_off)
 			changed |= bit_of(i);
 	}
 	if (newest != nullptr && newest->writer == primary && newest->beside == b.beside &&
 	    newest->holders == b.holders && newest->begin_ms >= d->machine[primary].role_ms &&
-	    changed == 0)
+	    changed == 0) {
+		newest->end_ms = d->now_ms;
 		return;
+	}
 	CHECK(c->count < DATA_BATCHES_MAX);
 	c->batch[c->count++] = b;
 }
@@ -246,34 +272,35 @@ static void replicate(struct data *d, uint32_t primary)
 		if (!commits_replicate(d, primary, i))
 			continue;
 		d->machine[i].was_replaced = false;
-		d->commits.given_up &= ~bit_of(i);
 		for (uint32_t n = 0; n < d->commits.count; n++)
 			if ((d->commits.batch[n].holders & bit_of(primary)) != 0)
 				d->commits.batch[n].holders |= bit_of(i);
 	}
 }
 
-/* A node with a read-only disk cannot record that its peer has come back. */
+/* Beside another Pacemaker, a node can record that it is not the last one, unless its disk is
+ * read-only. */
 static void watch_record(struct data *d, uint32_t i)
 {
 	struct commits *c = &d->commits;
-	bool is_together = (machines_ring(d, i) & machines_with(d, PACEMAKER_STARTED)) ==
-			   machines_all(d);
+	uint32_t running = machines_with(d, PACEMAKER_STARTED) & ~bit_of(i);
+	bool is_told = host_has_qnetd && (machines_ring(d, i) & running) != 0 &&
+		       machines_can_talk(d, 0, 1) && d->now_ms >= d->right[i].quiet_ms;
 
-	if (track(d, &c->read_only_ms[i], host_has_qnetd && is_together && has(d, i, READ_ONLY)) >=
-	    REMOVAL_MS)
+	if (is_told && has(d, i, READ_ONLY))
 		c->stale |= bit_of(i);
-	else if (commits_replicate(d, d->last_primary, i) && !has(d, i, READ_ONLY))
+	if (track(d, &c->learns_ms[i], is_told && !has(d, i, READ_ONLY)) >= RECORDED_MS) {
 		c->stale &= ~bit_of(i);
+		c->given_up &= ~bit_of(i);
+	}
 }
 
-/* A slot can tell of a promotion only afterwards, and only while its node reaches the arbiter. */
+/* A promotion can be told only afterwards: in a hello, or in a slot while its node can write. */
 static void watch_slot(struct data *d, uint32_t i)
 {
 	const struct machine *m = &d->machine[i];
 	struct commits *c = &d->commits;
-	bool can_write = machines_reach_arbiter(d, i) && m->bridge_ms != 0 &&
-			 d->now_ms >= m->bridge_ms + STARTED_MS;
+	bool can_write = m->bridge_ms != 0 && (host_has_qnetd || machines_use_arbiter(d, i));
 
 	if (m->role != ROLE_PRIMARY)
 		c->shown &= ~bit_of(i);
@@ -307,15 +334,16 @@ void commits_run(struct data *d)
 	c->running = machines_with(d, PACEMAKER_JOINED) & ~machines_with(d, PACEMAKER_STOPPING);
 	for (EACH_NODE(i, d)) {
 		const struct machine *m = &d->machine[i];
-		uint32_t unnoticed = m->view.members & ~machines_ring(d, i);
 
-		if (((m->may_run | unnoticed | machines_with(d, PACEMAKER_STARTED)) & ~bit_of(i)) !=
-		    0)
-			c->unfenced_ms[i] = d->now_ms;
+		/* The others may have started because it was held. A tick later, it runs too. */
+		if (m->pacemaker == PACEMAKER_HELD && m->view.quorate)
+			c->running |= bit_of(i);
 		if (machines_reach_arbiter(d, i))
 			c->reach_ms[i] = d->now_ms;
 		else
 			c->cut_ms[i] = d->now_ms;
+		if (!machines_use_arbiter(d, i))
+			c->mute_ms[i] = d->now_ms;
 		if (has(d, i, CUT_OFF) || has(d, i, NO_ARBITER) || has(d, i, ISOLATED))
 			c->blind_ms = d->now_ms + STARTED_MS;
 		watch_record(d, i);

@@ -74,9 +74,8 @@ struct lack {
 	bool came_first;   /* it was running when such a node came into its ring */
 	bool was_cut_off;  /* it ran, and could not know that the batch was written */
 	bool has_waited;   /* it was held for five minutes beside such a node, or without one */
-	bool was_blind;	   /* and no arbiter could tell it that it is outdated */
-	bool was_unfenced; /* so the writer could not record that it is the last node */
 	bool by_previous;  /* the previous release has let its Pacemaker start */
+	bool had_previous; /* it had that release when the batch was written */
 	bool declared;	   /* `qarbctl alone` */
 	uint64_t alone_ms; /* since when it could have seen such a node return */
 	uint64_t held_ms;  /* since when it is held beside one */
@@ -87,10 +86,11 @@ struct batch {
 	uint32_t writer;
 	uint32_t holders;
 	uint32_t beside; /* the nodes whose Pacemaker ran in the writer's ring */
-	uint64_t begin_ms;
-	bool by_previous; /* the writer had the previous release, which keeps no record */
-	bool is_shown;	  /* the writer could tell the arbiter that it is the primary */
-	bool may_be_lost; /* a cost or a limit excuses it */
+	uint64_t begin_ms, end_ms;
+	bool by_previous;	 /* the writer had the previous release, which keeps no record */
+	bool is_shown;		 /* the writer could tell the others that it is the primary */
+	bool may_be_lost;	 /* a cost or a limit excuses it */
+	const char *known_fault; /* or else this explains its loss */
 	struct lack lack[DATA_NODES_MAX];
 };
 
@@ -101,16 +101,17 @@ struct commits {
 	uint32_t stale;		/* the nodes whose qarbd could not change its files beside a peer */
 	uint32_t stopped_blind; /* the nodes whose Pacemaker has stopped during an outage of the
 				   arbiter */
-	uint32_t given_up;	/* by `qarbctl alone` on another node, until they replicate again */
-	uint32_t shown;		/* the primaries that could tell the arbiter */
+	uint32_t given_up;	/* by `qarbctl alone` on another node, until they can learn that */
+	uint32_t shown;		/* the primaries that could tell the others */
 	uint64_t writes_ms[DATA_NODES_MAX]; /* since when */
 	uint64_t blind_ms;		    /* until then, some node may lack the arbiter */
-	uint32_t running;		    /* the nodes whose Pacemaker has joined, and goes on */
-	uint32_t just_died; /* those of the last tick that have lost power in this one */
-	uint64_t unfenced_ms[DATA_NODES_MAX];  /* when its Pacemaker last counted on another node */
-	uint64_t read_only_ms[DATA_NODES_MAX]; /* since when */
+	uint32_t running;   /* the nodes whose Pacemaker goes on, or is about to start */
+	uint32_t just_died; /* those of the last tick whose Pacemaker has ended in this one */
+	uint64_t learns_ms[DATA_NODES_MAX]; /* since when it can record that another Pacemaker runs
+					     */
 	uint64_t beside_ms[DATA_NODES_MAX]; /* when its Pacemaker last ran beside the primary's */
 	uint64_t cut_ms[DATA_NODES_MAX];    /* when it last could not ask the arbiter */
+	uint64_t mute_ms[DATA_NODES_MAX];   /* when it last did not write there */
 	uint64_t reach_ms[DATA_NODES_MAX];  /* and when it could */
 };
 
@@ -121,11 +122,13 @@ struct right {
 	bool after_wait;      /* it may serve after five minutes */
 	bool was_primary;     /* and no other node has been since */
 	bool has_lost;	      /* another side has had quorum, and it has not been back */
+	bool was_previous;    /* its release in the last tick */
 	bool peer_is_joining; /* when it was last seen */
 	uint32_t partition;   /* the nodes that it can talk to */
 	uint64_t reach_ms;    /* since when it reaches the arbiter beside the primary */
 	uint64_t quiet_ms;    /* since when no qarbd or bridge has been restarted */
 	uint64_t behind_ms;   /* since when it is held beside a Pacemaker that runs */
+	uint64_t holds_ms;    /* until then, a qnetd may keep its lone vote for it */
 	uint64_t last_ms;     /* since when it has been the last node */
 	uint64_t blind_ms;    /* since when it has had neither the primary nor quorum */
 	uint64_t ready_ms;    /* since when nothing keeps it from serving */
@@ -148,6 +151,7 @@ struct data {
 	struct right right[DATA_NODES_MAX];
 	uint64_t whole_ms; /* since when all nodes are ready, and none is the primary */
 	char violation[160];
+	const char *known_fault;
 };
 
 #define EACH_NODE(i, d)                                                                            \
@@ -199,15 +203,22 @@ struct data_story {
 	uint64_t seed; /* of a random schedule, for a fault that needs too many steps */
 };
 
+/* Each text is nullptr, or valid until the next schedule. */
+struct outcome {
+	const char *violation;	 /* the first one */
+	const char *known_fault; /* it has lost commits, which no cost or limit excuses */
+};
+
 /* stories.c. The last one has no rule. */
 extern const struct data_story data_stories[];
 
 /* schedule.c */
+bool schedule_ring_is_whole(const struct data *d);
+bool schedule_all_have_started(const struct data *d);
 bool schedule_all_have_joined(const struct data *d);
-/* in: story, nullptr for random events; previous, the release of some nodes, or nullptr.
- * returns: the first violation, valid until the next call; or nullptr. */
-const char *schedule_play(const struct data_story *story, uint64_t seed,
-			  const struct release *previous, bool verbose);
+/* in: story, nullptr for random events; previous, the release of some nodes, or nullptr. */
+struct outcome schedule_play(const struct data_story *story, uint64_t seed,
+			     const struct release *previous, bool verbose);
 
 /* machines.c */
 [[gnu::format(printf, 3, 4)]]
@@ -221,6 +232,8 @@ uint32_t machines_with(const struct data *d, enum pacemaker least);
 uint32_t machines_ring(const struct data *d, uint32_t i);
 bool machines_can_talk(const struct data *d, uint32_t i, uint32_t k);
 bool machines_reach_arbiter(const struct data *d, uint32_t i);
+/* The same, and its qarbd has begun to write there. */
+bool machines_use_arbiter(const struct data *d, uint32_t i);
 void machines_run(struct data *d);
 
 /* pacemaker.c */

@@ -64,6 +64,11 @@ bool machines_reach_arbiter(const struct data *d, uint32_t i)
 	return d->machine[i].view.daemon && !has(d, i, CUT_OFF) && !has(d, i, NO_ARBITER);
 }
 
+bool machines_use_arbiter(const struct data *d, uint32_t i)
+{
+	return machines_reach_arbiter(d, i) && d->machine[i].view.has_started;
+}
+
 static void follow_faults(const struct data *d)
 {
 	struct host_faults f = { .arbiter_is_off = has(d, 0, NO_ARBITER) };

@@ -34,14 +34,19 @@ bool data_has_story(const char *rule)
 	return find_story(rule) != nullptr;
 }
 
+static const char *any_fault(struct outcome o)
+{
+	return o.violation != nullptr ? o.violation : o.known_fault;
+}
+
 /* pairsim is fast, and some of its stories need a race. out: seed, of the violation. */
 static const char *find_violation(const struct data_story *s, uint64_t *seed)
 {
 	*seed = s->seed;
 	if (s->seed != 0)
-		return schedule_play(nullptr, s->seed, nullptr, false);
+		return any_fault(schedule_play(nullptr, s->seed, nullptr, false));
 	for (*seed = 1; *seed <= (host_has_qnetd ? 12 : 2); ++*seed) {
-		const char *violation = schedule_play(s, *seed, nullptr, false);
+		const char *violation = any_fault(schedule_play(s, *seed, nullptr, false));
 
 		if (violation != nullptr)
 			return violation;
@@ -67,19 +72,25 @@ static void check_story(struct tally *t, const struct data_story *s)
 
 static void check_schedules(struct tally *t, const struct data_options *o)
 {
-	uint64_t failed = 0;
+	uint64_t failed = 0, known = 0;
 
 	for (uint64_t seed = o->first; seed < o->first + o->runs; seed++) {
-		const char *violation = schedule_play(nullptr, seed, o->previous, false);
+		struct outcome found = schedule_play(nullptr, seed, o->previous, false);
 
-		if (violation == nullptr)
+		if (any_fault(found) == nullptr)
 			continue;
-		printf("# --data --seed %" PRIu64 ": %s\n", seed, violation);
+		printf("# --data --seed %" PRIu64 ": %s%s\n", seed,
+		       found.violation != nullptr ? "" : "commits are lost by a known fault: ",
+		       any_fault(found));
 		(void)fflush(stdout);
-		failed++;
+		if (found.violation != nullptr)
+			failed++;
+		else
+			known++;
 	}
-	printf("%s - %" PRIu64 " schedules with data, from seed %" PRIu64 ": %" PRIu64 " fail\n",
-	       count(t, failed == 0), o->runs, o->first, failed);
+	printf("%s - %" PRIu64 " schedules with data, from seed %" PRIu64 ": %" PRIu64
+	       " fail, and %" PRIu64 " meet a known fault\n",
+	       count(t, failed == 0), o->runs, o->first, failed, known);
 }
 
 static int show(const struct data_options *o)
@@ -88,7 +99,7 @@ static int show(const struct data_options *o)
 	const char *violation = "there is no such story";
 
 	if (story != nullptr || o->story == nullptr)
-		violation = schedule_play(story, o->seed, o->previous, true);
+		violation = any_fault(schedule_play(story, o->seed, o->previous, true));
 	printf("%s\n", violation != nullptr ? violation : "ok");
 	return violation != nullptr;
 }

@@ -10,7 +10,7 @@ enum {
 	BUSY_MS = 12000,
 	SETTLE_MS = 20000,
 	END_MS = 400000,
-	LATE_MS = 2200000, /* the clock of sim ends after 71 minutes */
+	LATE_MS = 2200000, /* after that time, troubles and gaps are short */
 };
 
 static void tick(struct data *d)
@@ -39,6 +39,11 @@ static void pass_until(struct data *d, uint64_t ms, bool (*done)(const struct da
 	}
 }
 
+bool schedule_all_have_started(const struct data *d)
+{
+	return machines_with(d, PACEMAKER_STARTED) == machines_all(d);
+}
+
 bool schedule_all_have_joined(const struct data *d)
 {
 	return machines_with(d, PACEMAKER_JOINED) == machines_all(d) &&
@@ -50,7 +55,7 @@ static bool serves(const struct data *d)
 	return schedule_all_have_joined(d) && pacemaker_primaries(d) != 0;
 }
 
-static bool ring_is_whole(const struct data *d)
+bool schedule_ring_is_whole(const struct data *d)
 {
 	return machines_ring(d, 0) == machines_all(d);
 }
@@ -137,7 +142,7 @@ static void cut_all_power_twice(struct data *d, uint32_t i)
 {
 	cut_all_power(d, i);
 	pass_until(d, some_ms(d), nullptr);
-	pass_until(d, 120000, ring_is_whole);
+	pass_until(d, 120000, schedule_ring_is_whole);
 	pass_until(d, rng_below(&d->rng, 10000), nullptr);
 	for (EACH_NODE(k, d))
 		lose_power(d, k);
@@ -292,8 +297,8 @@ static void play_story(struct data *d, const struct data_story *story)
 	}
 }
 
-const char *schedule_play(const struct data_story *story, uint64_t seed,
-			  const struct release *previous, bool verbose)
+struct outcome schedule_play(const struct data_story *story, uint64_t seed,
+			     const struct release *previous, bool verbose)
 {
 	static const uint32_t sizes[] = { 2, 2, 2, 2, 2, 2, 3, 4 };
 	static struct data data;
@@ -318,5 +323,5 @@ const char *schedule_play(const struct data_story *story, uint64_t seed,
 	if (!serves(d))
 		data_blame(d, "a node waits needlessly: the repaired cluster does not serve");
 	host_close();
-	return d->violation[0] != 0 ? d->violation : nullptr;
+	return (struct outcome){ d->violation[0] != 0 ? d->violation : nullptr, d->known_fault };
 }

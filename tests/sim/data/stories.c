@@ -10,6 +10,8 @@
 	GETS(PRIMARY, NO_POWER, primary_s), GETS(STANDBY, NO_POWER, standby_s)
 /* The primary goes on alone, and has commits that the standby lacks. */
 #define STANDBY_IS_AWAY(s) GETS(STANDBY, NO_CLUSTER, s), WAIT(30)
+/* Its new qarbd has not seen Pacemaker stop. */
+#define STANDBY_IS_IDLE GETS(STANDBY, NO_PACEMAKER, 70), WAIT(15), GETS(STANDBY, NO_DAEMON, 1), WAIT(35)
 #define FOR_GOOD 900
 /* To find another seed, play random schedules without that rule. */
 #define SEED(rule_, seed_) { .rule = #rule_, .arbiter = SLOTS, .seed = (seed_) }
@@ -18,13 +20,16 @@ const struct data_story data_stories[] = {
 	/* ---- the hold ---- */
 	{ "a_late_pacemaker_is_awaited", ANY_ARBITER, 2, .step = {
 		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 100), WAIT(150) } },
-	{ "the_hold_counts_from_quorum", QNETD, 2, .step = {
-		ALL_LOSE_POWER(320, 10), GETS(PRIMARY, LATE, 380), WAIT(400) } },
+	{ "the_hold_counts_from_quorum", SLOTS, 2, .step = {
+		ALL_LOSE_POWER(250, 10), GETS(PRIMARY, LATE, 380), WAIT(400) } },
 	{ "the_hold_ends", ANY_ARBITER, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(STANDBY, LATE, FOR_GOOD), GETS(PRIMARY, NO_POWER, 20), WAIT(600) } },
 	{ "an_outdated_node_is_held", ANY_ARBITER, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, NO_POWER, 20), GETS(PRIMARY, LATE, 500), WAIT(520) } },
-	SEED(the_hold_remembers_old_data, 31001088),
+	SEED(a_blind_node_is_held, 31012786),
+	{ "a_silent_daemon_frees_no_node", ANY_ARBITER, 2, .step = {
+		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 150), WAIT(30), GETS(STANDBY, NO_DAEMON, 100),
+		WAIT(200) } },
 	{ "a_running_pacemaker_ends_the_hold", ANY_ARBITER, 2, .step = { STANDBY_IS_AWAY(40), WAIT(60) } },
 	{ "a_stopping_pacemaker_is_not_joined", ANY_ARBITER, 2, .step = {
 		GETS(STANDBY, NO_PACEMAKER, 30), WAIT(29), GETS(STANDBY, LATE, 3),
@@ -32,7 +37,10 @@ const struct data_story data_stories[] = {
 	{ "a_held_node_needs_quorum", SLOTS, 3, .step = {
 		ALL_LOSE_POWER(10, 10), GETS(ONE_STANDBY, NO_POWER, FOR_GOOD), GETS(PRIMARY, CUT_OFF, 150),
 		WAIT(250) } },
-	SEED(a_new_daemon_sees_a_stop, 20146),
+	{ "a_new_daemon_sees_a_stop", SLOTS, 2, .step = {
+		GETS(STANDBY, NO_POWER, 10), GETS(STANDBY, LATE, 15), WAIT(13),
+		GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), WAIT(150) } },
+	SEED(a_new_ring_hides_no_stop, 31056322),
 	{ "an_undecided_ring_is_held", SLOTS, 4, .step = { ALL_LOSE_POWER(100, 10), WAIT(150) } },
 
 	/* ---- the bridge ---- */
@@ -66,10 +74,11 @@ const struct data_story data_stories[] = {
 	{ "a_handover_makes_an_heir", QNETD, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(STANDBY, LATE, 30), UNTIL(all_have_joined),
 		GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), WAIT(250) } },
-	{ "a_handover_ends_the_record", QNETD, 2, .step = {
+	{ "any_other_pacemaker_ends_the_record", QNETD, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(STANDBY, LATE, 30), UNTIL(all_have_joined),
 		GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), GETS(PRIMARY, SLOW_PROMOTION, 20),
 		GETS(STANDBY, SLOW_PROMOTION, 20), WAIT(250) } },
+	{ .rule = "any_other_pacemaker_ends_the_record", .arbiter = QNETD, .seed = 42009272 },
 	{ "the_primary_is_last_after_a_stop", QNETD, 2, .step = {
 		GETS(STANDBY, NO_PACEMAKER, FOR_GOOD), WAIT(30), GETS(STANDBY, NO_POWER, FOR_GOOD),
 		GETS(PRIMARY, NO_POWER, 10), WAIT(250) } },
@@ -82,22 +91,18 @@ const struct data_story data_stories[] = {
 	{ "a_record_that_stays_is_disowned", QNETD, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, READ_ONLY, FOR_GOOD), WAIT(70),
 		GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(250) } },
-	{ "the_vote_alone_makes_no_last_node", QNETD, 2, .step = {
-		GETS(NOBODY, NO_FENCING, 50), GETS(STANDBY, LAGGING, 5), WAIT(3),
-		GETS(PRIMARY, NO_POWER, 200), WAIT(25), GETS(STANDBY, NO_POWER, 30), WAIT(200) } },
+	{ .rule = "only_a_primary_is_last", .arbiter = QNETD, .seed = 42011809 },
 	{ "a_primary_fences_before_it_is_last", QNETD, 2, .step = {
 		GETS(NOBODY, NO_FENCING, 30), GETS(STANDBY, ISOLATED, 90), GETS(STANDBY, CUT_OFF, 90), WAIT(15),
 		GETS(PRIMARY, NO_POWER, 200), WAIT(150), GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(200) } },
-	{ .rule = "a_primary_outdates_its_peer", .arbiter = QNETD, .seed = 3009965 },
+	{ "a_primary_outdates_its_peer", QNETD, 2, .step = {
+		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 500), WAIT(520) } },
 	{ .rule = "a_short_run_leaves_no_heir", .arbiter = QNETD, .seed = 6019030 },
 	{ .rule = "an_unheard_peer_can_be_fenced", .arbiter = QNETD, .seed = 3010859 },
 	{ .rule = "an_unheard_peer_can_be_fenced", .arbiter = QNETD, .seed = 40096357 },
 	{ "a_lost_bridge_fences_nobody", QNETD, 2, .step = {
 		GETS(NOBODY, NO_FENCING, 50), GETS(STANDBY, LAGGING, 5), WAIT(3), GETS(PRIMARY, NO_POWER, 200),
 		WAIT(15), GETS(STANDBY, NO_BRIDGE, 2), WAIT(10), GETS(STANDBY, NO_POWER, 30), WAIT(200) } },
-	{ "a_successor_is_last", QNETD, 2, .step = {
-		GETS(STANDBY, SLOW_PROMOTION, 100), GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(40),
-		GETS(STANDBY, NO_POWER, 10), WAIT(300) } },
 
 	/* ---- with a witness or a disk ---- */
 	{ "a_cold_ring_awaits_the_primary", SLOTS, 2, .step = { ALL_LOSE_POWER(200, 10), WAIT(250) } },
@@ -105,12 +110,12 @@ const struct data_story data_stories[] = {
 	{ "the_wait_needs_the_arbiters", SLOTS, 2, .step = {
 		ALL_LOSE_POWER(420, 10), WAIT(40), GETS(NOBODY, NO_ARBITER, 300), WAIT(400) } },
 	{ "a_node_without_pacemaker_is_cold", SLOTS, 2, .step = {
-		GETS(STANDBY, NO_PACEMAKER, 50), WAIT(30), GETS(PRIMARY, NO_POWER, 200), WAIT(200) } },
+		STANDBY_IS_IDLE, GETS(PRIMARY, NO_POWER, 200), WAIT(200) } },
 	{ "a_primary_is_marked_across_boots", SLOTS, 2, .step = {
 		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 60), WAIT(50), GETS(PRIMARY, NO_POWER, 200),
 		WAIT(220) } },
 	{ "a_primary_outdates_a_cold_node", SLOTS, 2, .step = {
-		GETS(STANDBY, NO_PACEMAKER, 50), WAIT(30), GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(500) } },
+		STANDBY_IS_IDLE, GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(500) } },
 	{ "an_outdated_node_is_marked_across_boots", SLOTS, 2, .step = {
 		GETS(STANDBY, NO_PACEMAKER, 50), WAIT(30), GETS(PRIMARY, NO_POWER, FOR_GOOD),
 		GETS(STANDBY, NO_POWER, 10), WAIT(500) } },
@@ -123,14 +128,21 @@ const struct data_story data_stories[] = {
 	{ "a_stop_in_an_outage_outdates", SLOTS, 2, .step = {
 		GETS(NOBODY, NO_ARBITER, 200), WAIT(60), GETS(PRIMARY, NO_PACEMAKER, 150), WAIT(100),
 		ALL_LOSE_POWER(10, FOR_GOOD), WAIT(500) } },
+	{ "an_unheard_member_outdates", SLOTS, 2, .step = {
+		GETS(STANDBY, CUT_OFF, 200), WAIT(60), GETS(PRIMARY, NO_PACEMAKER, 150), WAIT(100),
+		ALL_LOSE_POWER(10, FOR_GOOD), WAIT(500) } },
 	{ "a_later_ring_counts", SLOTS, 2, .step = {
 		STANDBY_IS_AWAY(35), GETS(NOBODY, NO_ARBITER, 100), WAIT(70),
 		GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(300) } },
 	{ "the_vote_alone_replaces_no_primary", SLOTS, 2, .step = {
 		GETS(NOBODY, NO_FENCING, 50), GETS(STANDBY, LAGGING, 5), WAIT(3),
 		GETS(PRIMARY, NO_POWER, 200), WAIT(25), GETS(STANDBY, NO_POWER, 30), WAIT(200) } },
-	SEED(a_short_run_leaves_a_node_cold, 102211),
-	SEED(the_primary_needs_no_last_vote, 524),
+	{ "a_short_run_leaves_a_node_cold", SLOTS, 2, .step = {
+		STANDBY_IS_AWAY(40), UNTIL(all_have_started), WAIT(0.6), GETS(STANDBY, NO_PACEMAKER, 3), WAIT(0.2),
+		GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(150) } },
+	{ "the_primary_needs_no_last_vote", SLOTS, 2, .step = {
+		ALL_LOSE_POWER(100, 10), WAIT(90), UNTIL(ring_is_whole), WAIT(0.4), GETS(PRIMARY, NO_POWER, 40),
+		GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(300) } },
 	{ "a_lost_bridge_starts_no_pacemaker", SLOTS, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, NO_POWER, 20), GETS(PRIMARY, LATE, 700), WAIT(100),
 		GETS(STANDBY, NO_BRIDGE, 2), WAIT(1), GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(620) } },
@@ -140,6 +152,7 @@ const struct data_story data_stories[] = {
 	{ "a_visit_does_not_count", SLOTS, 2, .step = {
 		GETS(PRIMARY, NO_POWER, 90), WAIT(50), GETS(STANDBY, NO_CLUSTER, 20), GETS(STANDBY, LATE, 100),
 		GETS(PRIMARY, LATE, 200), WAIT(130), GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), WAIT(300) } },
+	SEED(a_waiting_ring_is_not_ahead, 32000006),
 	{ "a_waiting_ring_is_not_ahead", SLOTS, 2, .step = {
 		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 60), WAIT(50), GETS(PRIMARY, NO_POWER, 200),
 		WAIT(220) } },

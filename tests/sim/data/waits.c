@@ -13,6 +13,7 @@ enum {
 	PATIENCE_MS = 180000,  /* for a lease, dc-deadtime, a fencing and a promotion */
 	LONG_WAIT_MS = 490000, /* the same after five minutes */
 	JOINING_MS = 30000,
+	LEASE_MS = 60000,
 	HELLO_MS = 800, /* for the removal of a record, and the hello that tells of it */
 };
 
@@ -33,12 +34,14 @@ static bool has_quorum_without(const struct data *d, uint32_t i)
 	return false;
 }
 
-/* Either side may win a split. But a primary that is cut off from everything cannot. */
+/* Either side may win a split. A node that is cut off from everything cannot, unless the qnetd
+ * still takes it for the holder. */
 static bool is_in_contest(const struct data *d, uint32_t i)
 {
 	for (EACH_NODE(k, d))
 		if (d->machine[i].view.corosync && (powered(d) & bit_of(k)) != 0 &&
-		    !machines_can_talk(d, i, k) && !has(d, k, CUT_OFF))
+		    !machines_can_talk(d, i, k) &&
+		    (!has(d, k, CUT_OFF) || d->now_ms < d->right[k].holds_ms))
 			return true;
 	return false;
 }
@@ -80,7 +83,7 @@ static void follow_primary(struct data *d, uint32_t primary)
 		r->was_primary = r->after_boot = false;
 		/* The arbiter must know of such a standby. */
 		is_known = track(d, &r->reach_ms,
-				 machines_reach_arbiter(d, i) &&
+				 machines_use_arbiter(d, i) &&
 					 (p->view.members & bit_of(i)) != 0) >= SETTLED_MS;
 		r->after_wait = r->now && (r->after_wait || is_known);
 	}
@@ -92,7 +95,7 @@ static void follow_last(struct data *d, uint32_t i)
 	const struct machine *m = &d->machine[i];
 	struct right *r = &d->right[i];
 	uint32_t others = m->view.members & ~bit_of(i);
-	bool serves_alone = others == 0 && r->now && m->pacemaker == PACEMAKER_JOINED &&
+	bool serves_alone = others == 0 && r->now && m->role == ROLE_PRIMARY &&
 			    pacemaker_may_promote(d, i);
 	bool peer_has_stopped = others != 0 && r->was_primary &&
 				r->quiet_ms + RECORDED_MS <= m->role_ms &&
@@ -112,6 +115,23 @@ static void follow_last(struct data *d, uint32_t i)
 		r->after_boot = true;
 }
 
+/* Then no slot shows whether the other members go on. */
+static bool stops_unheard(const struct data *d, uint32_t i)
+{
+	const struct machine *m = &d->machine[i];
+	uint32_t others = m->view.members & ~bit_of(i);
+	bool has_stopped = m->pacemaker < PACEMAKER_STARTED &&
+			   (others & machines_with(d, PACEMAKER_STARTED)) != 0;
+
+	if (others == 0 || (m->pacemaker != PACEMAKER_STOPPING && !has_stopped))
+		return false;
+	for (EACH_NODE(k, d))
+		if ((m->view.members & bit_of(k)) != 0 &&
+		    d->now_ms < d->commits.mute_ms[k] + SETTLED_MS)
+			return true;
+	return false;
+}
+
 static void follow_node(struct data *d, uint32_t i)
 {
 	const struct machine *m = &d->machine[i];
@@ -121,9 +141,11 @@ static void follow_node(struct data *d, uint32_t i)
 
 	if (!m->view.corosync && host_has_qnetd)
 		r->was_primary = false;
+	if (host_has_qnetd && m->quorum == bit_of(i) && machines_reach_arbiter(d, i))
+		r->holds_ms = d->now_ms + LEASE_MS;
 	if (host_has_qnetd)
 		follow_last(d, i);
-	else if (track(d, &r->last_ms, m->role == ROLE_PRIMARY && machines_reach_arbiter(d, i)) >=
+	else if (track(d, &r->last_ms, m->role == ROLE_PRIMARY && machines_use_arbiter(d, i)) >=
 		 SETTLED_MS)
 		r->after_boot = true;
 	if (m->pacemaker != PACEMAKER_JOINED)
@@ -132,10 +154,12 @@ static void follow_node(struct data *d, uint32_t i)
 		r->after_wait = false;
 	if (track(d, &r->blind_ms, is_blind) > BLIND_MS && host_has_qnetd)
 		r->now = false;
-	/* It cannot tell the arbiter whether the other members go on. */
-	if (!host_has_qnetd && m->pacemaker == PACEMAKER_STOPPING && m->view.members != bit_of(i) &&
-	    d->now_ms < d->commits.cut_ms[i] + SETTLED_MS)
+	if (!host_has_qnetd && stops_unheard(d, i))
 		r->after_boot = false;
+	/* during-a-decision: the previous release has left no heir. */
+	if (r->was_previous && !m->view.is_previous && !m->view.quorate)
+		r->now = false;
+	r->was_previous = m->view.is_previous;
 	if (has_quorum_without(d, i) && m->role != ROLE_PRIMARY)
 		r->was_primary = false;
 	if (has_quorum_without(d, i) || is_in_contest(d, i))

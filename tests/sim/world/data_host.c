@@ -131,10 +131,18 @@ void host_set_faults(const struct host_faults *f)
 	faults = *f;
 }
 
+static bool has_had_a_round(uint32_t i)
+{
+	static struct arb_status status;
+
+	return host_status(i, &status) && status.round_age_ms != 0;
+}
+
 struct host_view host_view(uint32_t i)
 {
 	const struct node *n = &world.node[i];
 	struct host_view *v = &views[i];
+	bool had_started = v->has_started;
 
 	if (!n->vq.up)
 		*v = (struct host_view){};
@@ -144,6 +152,8 @@ struct host_view host_view(uint32_t i)
 	v->corosync = n->vq.up;
 	v->daemon = n->proc[PROC_SUPERVISOR].alive;
 	v->is_previous = is_previous(n->release);
+	v->has_started = runs_today(n) ? had_started || has_had_a_round(i)
+				       : v->daemon && v->is_previous;
 	return *v;
 }
 
