@@ -213,6 +213,9 @@ static void run_alone(struct pair *p)
 	/* A daemon of release 1.1.0 leaves no heir, and has the vote while its Pacemaker waits. */
 	if ((votes && is_heir(p)) || (p->held && runs_pacemaker(p)) || decree_votes(&p->decree))
 		inherit(p);
+	/* The peer can now be promoted unseen, and lose power before it has recorded that. */
+	if (!is_heir(p) && RULE(a_lone_former_primary_must_know))
+		p->last.was_primary = false;
 	/* The peer would have fenced this node before it served. */
 	if (is_heir(p) && p->last.was_primary && p->bridge.fences_first &&
 	    RULE(a_primary_stays_an_heir))

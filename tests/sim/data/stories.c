@@ -82,6 +82,11 @@ const struct data_story data_stories[] = {
 	{ "the_primary_is_last_after_a_stop", QNETD, 2, .step = {
 		GETS(STANDBY, NO_PACEMAKER, FOR_GOOD), WAIT(30), GETS(STANDBY, NO_POWER, FOR_GOOD),
 		GETS(PRIMARY, NO_POWER, 10), WAIT(250) } },
+	{ "a_lone_former_primary_must_know", QNETD, 2, .step = {
+		GETS(STANDBY, SLOW_PROMOTION, 30), GETS(PRIMARY, NO_PACEMAKER, 150), WAIT(12),
+		GETS(STANDBY, READ_ONLY, 40), GETS(PRIMARY, ISOLATED, 50), GETS(PRIMARY, CUT_OFF, 50), WAIT(30),
+		GETS(STANDBY, NO_POWER, 10), GETS(STANDBY, LATE, FOR_GOOD), WAIT(50),
+		GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(200) } },
 	{ "a_record_goes_first", QNETD, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, READ_ONLY, 60), UNTIL(all_have_joined), WAIT(3),
 		GETS(PRIMARY, NO_POWER, 150), WAIT(120), GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(150) } },

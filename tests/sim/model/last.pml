@@ -13,9 +13,10 @@ mtype = { AS_IT_IS, WRITE, REMOVE }; /* what is to become of the record */
 mtype = { no_fault, a_lone_node_must_know, an_heir_needs_both_pacemakers, a_handover_makes_an_heir,
 	  a_primary_is_an_heir, the_last_node_has_no_heir, an_heir_outlasts_its_daemon,
 	  an_heir_ends_with_pacemaker, a_refusal_ends_an_heir, an_heir_without_the_vote_ends,
-	  a_primary_stays_an_heir, only_a_primary_is_last,
+	  a_primary_stays_an_heir,
 	  the_primary_is_last_after_a_stop, any_other_pacemaker_ends_the_record, a_record_goes_first,
-	  a_record_that_stays_is_disowned, a_primary_fences_before_it_is_last };
+	  a_record_that_stays_is_disowned, a_primary_fences_before_it_is_last,
+	  a_lone_former_primary_must_know };
 
 typedef machine {
 	/* Corosync and Pacemaker. */
@@ -88,12 +89,13 @@ inline follow_record()
 }
 
 #define HAS_REPLACED_PEER \
-	((ME.was_primary || !RULE(only_a_primary_is_last)) && \
+	(ME.was_primary && \
 	 (ME.its_pacemaker != RUNS || !RULE(a_primary_fences_before_it_is_last)))
 
 inline run_alone()
 {
 	WHEN((ME.vote && ME.heir) || (ME.held && ME.pacemaker == RUNS), inherit());
+	WHEN(!ME.heir && RULE(a_lone_former_primary_must_know), ME.was_primary = 0);
 	WHEN(ME.heir && ME.was_primary && RULE(a_primary_stays_an_heir), ME.lasting = 1);
 	WHEN(ME.vote && ME.heir && HAS_REPLACED_PEER, ME.record = WRITE)
 }
