@@ -84,9 +84,9 @@ static const char *find_known_fault(const struct data *d, const struct batch *b,
 	if (host_has_qnetd || b->is_shown)
 		return nullptr;
 	if (b->lack[i].met)
-		return "the arbiter has not heard of the standby's primary";
+		return "a standby has run beside a primary that could not write";
 	if ((d->commits.stopped_blind & bit_of(i)) == 0)
-		return "the arbiter has not heard of the stopped node's successor";
+		return "a node was away while the primary could not write";
 	return nullptr;
 }
 
