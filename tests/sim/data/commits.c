@@ -81,12 +81,10 @@ static const char *find_known_fault(const struct data *d, const struct batch *b,
 {
 	if ((d->commits.stale & bit_of(i)) != 0)
 		return "the disk was read-only";
-	if (host_has_qnetd || b->is_shown)
+	if (host_has_qnetd || b->is_shown || (b->lack[i].met && d->nodes == 2))
 		return nullptr;
-	if (b->lack[i].met)
-		return "a standby has run beside a primary that could not write";
 	if ((d->commits.stopped_blind & bit_of(i)) == 0)
-		return "a node was away while the primary could not write";
+		return "the primary could not write";
 	return nullptr;
 }
 

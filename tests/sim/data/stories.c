@@ -133,6 +133,10 @@ const struct data_story data_stories[] = {
 	{ "a_stop_in_an_outage_outdates", SLOTS, 2, .step = {
 		GETS(NOBODY, NO_ARBITER, 200), WAIT(60), GETS(PRIMARY, NO_PACEMAKER, 150), WAIT(100),
 		ALL_LOSE_POWER(10, FOR_GOOD), WAIT(500) } },
+	{ "a_demotion_in_an_outage_outdates", SLOTS, 2, .step = {
+		GETS(STANDBY, CUT_OFF, 300), WAIT(60), GETS(PRIMARY, NO_PACEMAKER, 30), WAIT(100),
+		GETS(PRIMARY, LAGGING, 5), WAIT(3), GETS(PRIMARY, NO_POWER, 10),
+		GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(500) } },
 	{ "an_unheard_member_outdates", SLOTS, 2, .step = {
 		GETS(STANDBY, CUT_OFF, 200), WAIT(60), GETS(PRIMARY, NO_PACEMAKER, 150), WAIT(100),
 		ALL_LOSE_POWER(10, FOR_GOOD), WAIT(500) } },

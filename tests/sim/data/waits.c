@@ -81,9 +81,10 @@ static void follow_primary(struct data *d, uint32_t primary)
 		else if ((p->view.members & bit_of(i)) == 0)
 			r->now = false;
 		r->was_primary = r->after_boot = false;
-		/* The arbiter must know of such a standby. */
+		/* The arbiter must know of such a standby, and of its primary. */
 		is_known = track(d, &r->reach_ms,
 				 machines_use_arbiter(d, i) &&
+					 (d->commits.shown & bit_of(primary)) != 0 &&
 					 (p->view.members & bit_of(i)) != 0) >= SETTLED_MS;
 		r->after_wait = r->now && (r->after_wait || is_known);
 	}
