@@ -3,7 +3,7 @@
 #include "tests/sim/data/data.h"
 
 /* clang-format off */
-#define WAIT(s) { .after_ms = (uint32_t)((s) * SECOND_MS) }
+#define WAIT(s) { .after_ms = (uint32_t)((s) * (double)SECOND_MS) }
 #define UNTIL(condition) { .after_ms = 200 * SECOND_MS, .until = schedule_##condition }
 #define GETS(who_, kind_, s) { .who = (who_), .kind = (kind_), .for_ms = (s) * SECOND_MS }
 #define ALL_LOSE_POWER(primary_s, standby_s) GETS(STANDBY, LAGGING, 5), WAIT(3), \
