@@ -186,8 +186,10 @@ def holders_fell_silent(story: Story, run: Outcome) -> bool:
     """The story took away all members of a ring that needed the vote. A shutdown gives the vote back."""
     if story.faults()[-1].kind in ("stop", "stop-all"):
         return False
-    return any(len(members) < story.count and begin < run.end
-               and set(members) <= {node for at, node in run.removals if begin <= at <= end + 1}
+    silences = [(at, node) for at, node in run.removals if at < run.end
+                and not any(n == node and begin <= at <= end for n, begin, end in run.shutdowns)]
+    return any(len(members) < story.count
+               and set(members) <= {node for at, node in silences if begin <= at <= end + 1}
                for _, begin, end, members in run.quorums)
 
 

@@ -25,6 +25,7 @@ class Outcome:
     harms: list[tuple[float, int]] = field(default_factory=list)  # the story made a node unfit to be the primary
     # The story took a node away from its clients. No quorum device could have kept the service there.
     removals: list[tuple[float, int]] = field(default_factory=list)
+    shutdowns: list[tuple[int, float, float]] = field(default_factory=list)  # a node went down cleanly from, to
     downs: list[tuple[float, int, bool]] = field(default_factory=list)  # it ended (True) or started the cluster there
     ended_reigns: list[tuple[int, float, float]] = field(default_factory=list)  # to when the database was gone
     # Corosync announced quorum: (node, from, to, the members that it named).

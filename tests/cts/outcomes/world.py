@@ -44,6 +44,8 @@ class World:
         self.harms: list[tuple[float, int]] = []
         # When the story took a node away from its clients.
         self.removals: list[tuple[float, int]] = []
+        # From when to when a node shut down, unless the power switch had to end that.
+        self.shutdowns: list[tuple[int, float, float]] = []
         # How each kind of event begins, and how it ends. update() does the cuts and the paths to disks.
         self.actions: dict[str, tuple[Callable[[Event], object], ...]] = {
             "power": (lambda e: self.power_off(e.nodes),),
@@ -278,12 +280,15 @@ class World:
 
     def shut_down(self, node: int) -> None:
         """A shutdown that hangs is ended by the power switch."""
+        begin, clean = time.monotonic(), False
         self.note_down([node])
         if self.c.run(node, "systemctl", "--no-block", "poweroff", timeout=SHUTDOWN_SECONDS)[0] == 0:
             boot = self.c.pid(node)
-            wait(SHUTDOWN_SECONDS, lambda: not boot or self.c.pid(node) != boot, 0.1)
+            clean = wait(SHUTDOWN_SECONDS, lambda: not boot or self.c.pid(node) != boot, 0.1)
         self.c.lab("lab_stamp", node, "power", "off")
         self.power_off([node])
+        if clean:
+            self.shutdowns.append((node, begin, time.monotonic()))
 
     def stop_all(self, event: Event) -> None:
         for number in re.findall(r"\d+", event.what):
