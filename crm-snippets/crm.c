@@ -107,17 +107,26 @@ static void check_names(const struct cluster_config *cfg)
 	}
 }
 
-struct cluster_config *crm_open(const char *cib, const char *config, bool newest)
+/* Whoever has set such a variable does not expect the live CIB to change. */
+void crm_require_live(void)
 {
-	struct cluster_config *cfg = memory_keep(sizeof(*cfg));
 	const char *variable = cibprograms_clear();
 
-	/* Whoever has set such a variable does not expect the live CIB to change. */
-	if (cib == nullptr && variable != nullptr)
+	if (variable != nullptr)
 		crm_end(COMMAND_UNSAFE,
 			"%s is set, but this command would use the live CIB: unset that variable, "
 			"or give --cib FILE",
 			variable);
+}
+
+struct cluster_config *crm_open(const char *cib, const char *config, bool newest)
+{
+	struct cluster_config *cfg = memory_keep(sizeof(*cfg));
+
+	if (cib == nullptr)
+		crm_require_live();
+	else
+		(void)cibprograms_clear();
 	runner_catch();
 	cfg->corosync = read_config(config);
 	cfg->cib = read_cib(cib);

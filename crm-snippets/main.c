@@ -15,6 +15,7 @@ static const char main_help[] =
 	"  generate  generate a resource's constraints from tie_breaker in corosync.conf\n"
 	"  failback  check a node, move a resource to it and wait\n"
 	"  drain     move all services off a node, so that it may reboot\n"
+	"  forget    make Pacemaker forget a node that has left the cluster\n"
 	"\n"
 	"  -V, --version  print the version and exit\n"
 	"  -h, --help     print this and exit; 'qarb-crm help COMMAND' shows more\n"
@@ -24,7 +25,7 @@ static const char main_help[] =
 
 static const struct command_choice main_commands[] = {
 	{ "check", check_main }, { "generate", generate_main }, { "failback", failback_main },
-	{ "drain", drain_main }, { nullptr, nullptr },
+	{ "drain", drain_main }, { "forget", forget_main },	{ nullptr, nullptr },
 };
 
 int main(int argc, char **argv)

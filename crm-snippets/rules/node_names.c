@@ -30,7 +30,7 @@ static void report_only_in_cib(const struct cluster_config *cfg, const struct cl
 			     "to fence it"
 			   : "");
 	finding_remedy(out,
-		       "add it to the nodelist, or run crm_node --remove %s --force if it has left "
+		       "add it to the nodelist, or run qarb-crm forget --force %s if it has left "
 		       "permanently",
 		       text_word(n->name));
 }
@@ -46,7 +46,7 @@ static void check_node(const struct cluster_node *n, struct findings *out)
 			    n->corosync_name);
 		finding_remedy(out,
 			       "use one name in both. Pacemaker takes the name from "
-			       "corosync.conf at its next start. Then run crm_node --remove %s",
+			       "corosync.conf at its next start. Then run qarb-crm forget %s",
 			       word);
 	}
 	/* The node was matched by name, because no node of the CIB has its id. */
@@ -57,7 +57,7 @@ static void check_node(const struct cluster_node *n, struct findings *out)
 		finding_remedy(
 			out,
 			"restore its old nodeid in corosync.conf, or stop Pacemaker on it and run "
-			"crm_node --remove %s before it joins with the new id",
+			"qarb-crm forget %s before it joins with the new id",
 			word);
 	}
 }

@@ -17,7 +17,9 @@ static const char resize_help[] =
 	"The cluster must be stopped on the node NAME.  It needs an ADDRESS for each link of\n"
 	"corosync.  With one link, the default is NAME.\n"
 	"\n"
-	"      --votes=NUMBER    the votes of the new node (default 1)\n" CHANGE_HELP;
+	"      --votes=NUMBER    the votes of the new node (default 1)\n"
+	"      --temporary       the removed node will be added again, so Pacemaker keeps "
+	"it\n" CHANGE_HELP;
 
 struct resize_node {
 	const char *name;
@@ -178,6 +180,7 @@ int node_main(int argc, char **argv)
 	uint64_t votes = 0;
 	const struct command_option options[] = {
 		{ "votes", 0, .number = &votes, .least = 1, .most = CONFIG_VOTES_MAX },
+		{ "temporary", 0, .flag = &o.temporary },
 		CHANGE_OPTIONS(o),
 		{ 0 },
 	};
@@ -189,7 +192,7 @@ int node_main(int argc, char **argv)
 	node = (struct resize_node){ argv[1], argv + 1, 1, max_u32((uint32_t)votes, 1) };
 	if (strcmp(argv[0], "remove") == 0 && argc == 2 && votes == 0)
 		return resize_change(&o, false, &node);
-	if (strcmp(argv[0], "add") != 0)
+	if (strcmp(argv[0], "add") != 0 || o.temporary)
 		return command_refuse(COMMAND_USAGE,
 				      "node %s: must be add [--votes=NUMBER] NAME [ADDRESS]..., or "
 				      "remove NAME",

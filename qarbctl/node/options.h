@@ -19,6 +19,7 @@ struct change_options {
 	bool of_arbiters;     /* only the arbiters change, which also works while nodes are off */
 	bool others_are_off;  /* leave out the nodes that are no members */
 	bool lacks_history;   /* the new file has no device only because the old one is not known */
+	bool temporary;	      /* the removed node will be added again, so Pacemaker keeps it */
 	/* Pacemaker's transition-delay is set or removed together with the new file. */
 	bool adds_delay, drops_delay;
 	/* The new file of an unfinished change, with what was edited since; or nullptr. */

@@ -165,6 +165,11 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		return mock_call(argv, o, output);
 	if (strcmp(argv[0], "ssh") == 0)
 		return mock_ssh(argv, o, output);
+	if (strstr(argv[0], "/qarb-crm") != nullptr && strcmp(argv[1], "forget") == 0) {
+		mock->forgotten += strcmp(argv[2], "3") == 0 && argv[3] == nullptr;
+		return mock_answer(output, mock->forget_code != 0 ? "qarb-crm refuses\n" : "",
+				   mock->forget_code);
+	}
 	for (int i = 0; argv[i] != nullptr; i++)
 		(void)snprintf(line + strlen(line), sizeof(line) - strlen(line), "%s ", argv[i]);
 	if (mock_begins(line, mock->node[mock_here].silent)) {

@@ -68,6 +68,8 @@ static struct mock {
 	bool agents, maintenance, mark; /* in the CIB */
 	bool fences_by_timeout;		/* the same */
 	bool pacemaker_stopped;		/* only its saved CIB can be read */
+	int forget_code;		/* of qarb-crm forget */
+	int forgotten;			/* how often that was run for node 3 */
 	bool lost;			/* node2 is cut off, and goes on as it was */
 	bool no_vote, no_witness_ssh;
 	enum arbiter_failure failure; /* that each qarbd has with its arbiters */

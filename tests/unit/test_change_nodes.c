@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl node` on a mock cluster whose members are node1 and node2. */
+#include "cib/fencing/fences_first.h"
 #include "fixture_change.h"
 #include "fixture_demand.h"
 #include "qarbctl/change/change.h"
@@ -65,6 +66,7 @@ static void wrong_words_change_nothing(void **)
 		{ { "join", "node3" }, COMMAND_USAGE, "must be add" },
 		{ { "remove", "node3", "node4" }, COMMAND_USAGE, "or remove NAME" },
 		{ { "remove", "--votes=2", "node3" }, COMMAND_USAGE, "or remove NAME" },
+		{ { "add", "--temporary", "node3" }, COMMAND_USAGE, "must be add" },
 		{ { "add", "--votes=0", "node3" }, COMMAND_USAGE, "--votes" },
 		{ { "add", "node3}" }, COMMAND_USAGE, "must be the host name" },
 		{ { "add", "node3", "a\nb: c" }, COMMAND_USAGE, "must be an IP address" },
@@ -116,7 +118,7 @@ static void the_votes_of_the_device_follow_the_nodes_without_a_pause(void **)
 	demand(undo() == 0 && said("Nothing to do") && is_in_force(unequal));
 	demand(node("remove", "node3") == 0 && is_in_force(pair));
 	demand(said("warning: node3 keeps the old corosync.conf"));
-	demand(said("crm_node --remove node3") && said("Keep node3 off"));
+	demand(said("Keep node3 off"));
 	demand(said("take node3 out of your fence devices"));
 
 	begin(FFSPLIT(PAIR));
@@ -125,6 +127,43 @@ static void the_votes_of_the_device_follow_the_nodes_without_a_pause(void **)
 	demand(node("remove", "node3") == 0 && is_in_force(pair));
 	demand(node("add", "node3") == 0);
 	demand(is_in_force(LMS(PAIR NODE(3, "\t\tring0_addr: node3\n"), "")));
+}
+
+/* The cluster has Pacemaker, and qarb-crm ends with this code. */
+static void begin_with_pacemaker(int code)
+{
+	begin(three);
+	for (int n = 0; n < 2; n++)
+		mock_put(n, FENCES_FIRST_SAVED, "<cib/>");
+	mock->forget_code = code;
+}
+
+static void pacemaker_forgets_a_removed_node_unless_it_returns(void **)
+{
+	begin_with_pacemaker(COMMAND_DONE);
+	demand(node("remove", "node3") == 0 && is_in_force(pair) && mock->forgotten == 2);
+	demand(said("Pacemaker forgets that node and its attributes") && !said("crm_node"));
+	begin_with_pacemaker(COMMAND_UNSAFE);
+	demand(node("remove", "--temporary", "node3") == 0 && is_in_force(pair));
+	demand(mock->forgotten == 0 && !said("forget") && !said("fence devices"));
+	begin(three);
+	demand(node("remove", "node3") == 0 && mock->forgotten == 0 && !said("qarb-crm"));
+}
+
+static void a_node_that_may_run_services_is_not_removed(void **)
+{
+	begin_with_pacemaker(COMMAND_UNSAFE);
+	demand(node("remove", "node3") == COMMAND_UNSAFE && said("qarb-crm refuses"));
+	demand(mock->changes == 0);
+	begin_with_pacemaker(COMMAND_FAILED);
+	demand(node("remove", "node3") == COMMAND_FAILED && mock->changes == 0);
+}
+
+static void a_stopped_pacemaker_does_not_hold_up_a_removal(void **)
+{
+	begin_with_pacemaker(COMMAND_NOT_RUNNING);
+	demand(node("remove", "node3") == 0 && is_in_force(pair));
+	demand(said("start it, and run 'qarb-crm forget --force node3'"));
 }
 
 #define TWO_LINKS(id) NODE(id, LINK(0, id) LINK(2, id))
@@ -173,6 +212,9 @@ int main(void)
 		cmocka_unit_test(wrong_words_change_nothing),
 		cmocka_unit_test(a_change_that_could_cost_quorum_or_data_is_refused),
 		cmocka_unit_test(the_votes_of_the_device_follow_the_nodes_without_a_pause),
+		cmocka_unit_test(pacemaker_forgets_a_removed_node_unless_it_returns),
+		cmocka_unit_test(a_node_that_may_run_services_is_not_removed),
+		cmocka_unit_test(a_stopped_pacemaker_does_not_hold_up_a_removal),
 		cmocka_unit_test(a_new_node_gets_the_links_that_the_others_have),
 		cmocka_unit_test(maintenance_mode_covers_a_reload_that_can_drop_quorum),
 		cmocka_unit_test(a_fault_in_any_step_is_undone_or_finished),

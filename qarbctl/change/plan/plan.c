@@ -201,6 +201,9 @@ static void plan_print_risks(const struct job *job)
 		(void)printf("warning: %s keeps the old corosync.conf, and must never start "
 			     "corosync with it.\n",
 			     node_name(&job->before, job_removed(job).node_id[0]));
+	if (job_removes_for_good(job))
+		(void)puts("note: Pacemaker forgets that node and its attributes, unless you add "
+			   "--temporary.");
 	if (job->flags.voteless)
 		(void)puts(
 			"warning: the qnetd cannot be used now, so the command does not wait for a "

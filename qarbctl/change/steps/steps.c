@@ -262,6 +262,12 @@ const struct change_step steps[] = {
 		.is_needed = if_maintenance,
 		.tasks = { { TASK_MAINTENANCE_OFF, ON_ONE_NODE } },
 	},
+	{
+		.phase = PHASE_KEEP,
+		.sentence = "Let Pacemaker forget the removed node",
+		.is_needed = job_removes_for_good,
+		.tasks = { { TASK_REMOVE_FROM_PACEMAKER, ON_ALL_NODES } },
+	},
 };
 
 const size_t steps_count = ARRAY_SIZE(steps);

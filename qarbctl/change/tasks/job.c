@@ -18,7 +18,7 @@ static const size_t flag_offsets[] = {
 	offsetof(struct job_flags, reverts),	   offsetof(struct job_flags, old_taken),
 	offsetof(struct job_flags, new_taken),	   offsetof(struct job_flags, voteless),
 	offsetof(struct job_flags, lacks_history), offsetof(struct job_flags, adds_delay),
-	offsetof(struct job_flags, drops_delay),
+	offsetof(struct job_flags, drops_delay),   offsetof(struct job_flags, temporary),
 };
 
 static_assert(ARRAY_SIZE(flag_offsets) * sizeof(bool) == sizeof(struct job_flags),
@@ -83,6 +83,11 @@ struct members job_added(const struct job *job)
 struct members job_removed(const struct job *job)
 {
 	return job_only_in(job_source(job), job_goal(job));
+}
+
+bool job_removes_for_good(const struct job *job)
+{
+	return job_removed(job).count != 0 && !job->flags.back && !job->flags.temporary;
 }
 
 bool job_resizes(const struct job *job)

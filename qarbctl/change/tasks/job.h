@@ -17,6 +17,7 @@ struct job_flags {
 	bool voteless;	    /* corosync-qdevice returns while the qnetd gives no vote */
 	bool lacks_history; /* as in struct change_options */
 	bool adds_delay, drops_delay; /* likewise */
+	bool temporary;		      /* likewise */
 	/* The arbiter of the old or the new file is a qnetd, and the device is qarbd. */
 	bool old_taken, new_taken;
 	/* While nodes are off. nodes_off.c decides that. */
@@ -59,7 +60,9 @@ bool job_lowers_quorum(const struct job *job);
 /* returns: the nodes that only the goal has, or that only the source has. They must not run. */
 struct members job_added(const struct job *job);
 struct members job_removed(const struct job *job);
-/* Whether there is any such node. */
+/* Whether Pacemaker must forget a removed node. */
+bool job_removes_for_good(const struct job *job);
+/* Whether any node is added or removed. */
 bool job_resizes(const struct job *job);
 /* returns: the nodes that both files have, and that are not left out. */
 struct members job_present(const struct job *job);

@@ -59,7 +59,7 @@ steady
 step "node2 stops its cluster" on node2 pcs cluster stop
 step "it gets another address" on node2 sh -c 'ip addr del 10.77.0.2/24 dev eth0 && ip addr add 10.77.0.12/24 dev eth0'
 step "its name follows" both follow_name
-step "it leaves the node list" typed $page '^qarbctl node remove node2'
+step "it leaves the node list" typed $page '^qarbctl node remove --temporary node2'
 step "it comes back with that address" typed $page '^qarbctl node add node2 '
 step "it gets the file" follow $page node1 '^scp /etc/corosync/corosync.conf '
 step "it starts its cluster" on node2 pcs cluster start
