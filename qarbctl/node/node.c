@@ -118,31 +118,30 @@ bool node_mark(const char *path, bool present)
 	return local_remove(path);
 }
 
-char *node_load(const char *path)
-{
-	char error[CONFIG_LINE_SIZE];
-	char *text;
-	size_t size;
-
-	if (corosync_conf_load(path, &text, &size, error, sizeof(error)) == RC_OK)
-		text[size] = 0;
-	return text;
-}
-
-char *node_load_or_fail(const char *path)
+/* in: strict, whether a file that exists but cannot be read ends the program. */
+static char *node_read(const char *path, bool strict)
 {
 	char error[CONFIG_LINE_SIZE];
 	char *text;
 	size_t size;
 	enum rc rc = corosync_conf_load(path, &text, &size, error, sizeof(error));
 
-	if (rc == RC_NOTFOUND)
-		return nullptr;
-	if (rc != RC_OK)
+	if (rc == RC_OK)
+		text[size] = 0;
+	else if (strict && rc != RC_NOTFOUND)
 		COMMAND_FAIL(rc == RC_REFUSED ? COMMAND_NOT_PERMITTED : COMMAND_FAILED, "%s",
 			     error);
-	text[size] = 0;
 	return text;
+}
+
+char *node_load(const char *path)
+{
+	return node_read(path, false);
+}
+
+char *node_load_or_fail(const char *path)
+{
+	return node_read(path, true);
 }
 
 static char *node_keep_if_conf(char *text)

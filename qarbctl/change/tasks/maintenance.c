@@ -9,6 +9,10 @@
 /* A cluster property that exists while maintenance mode is on because of a change. */
 #define MAINTENANCE_MARK "qarb-change-maintenance"
 
+static const struct cibprograms_call mark_query = {
+	PROGRAM_CRM_ATTRIBUTE, .args = { "--query", "--name", MAINTENANCE_MARK }
+};
+
 /* Pacemaker takes true, yes, y, on and 1, in either case. */
 static bool maintenance_value_is_true(const char *value)
 {
@@ -23,12 +27,12 @@ bool maintenance_has_agents(void)
 
 bool maintenance_is_marked(void)
 {
-	return PACEMAKER_QUERY(CRM_ATTRIBUTE, "--query", "--name", MAINTENANCE_MARK);
+	return local_query_pacemaker(mark_query);
 }
 
 bool maintenance_seems_marked(void)
 {
-	return PACEMAKER_ASK(CRM_ATTRIBUTE, "--query", "--name", MAINTENANCE_MARK);
+	return local_run_pacemaker(mark_query, false);
 }
 
 bool maintenance_is_ours(void)
