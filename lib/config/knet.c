@@ -44,22 +44,18 @@ struct knet_timers knet_default_timers(uint32_t token_ms)
 	return knet_derive(token_ms, KNET_DEFAULT_PONGS);
 }
 
-/* The timeout must stay below the token, or a second link would take over too late. */
-struct knet_timers knet_quick_timers(uint32_t token_ms)
-{
-	return (struct knet_timers){ .interval_ms = KNET_TICK_MS,
-				     .timeout_ms = max_u32(token_ms / 2, KNET_QUICK_TIMEOUT_MS),
-				     .pong_count = 1 };
-}
-
-/* Giving up the only link gains nothing: totem then waits for two answers, and knet searches for
+/* With several links, the timeout must stay below the token, or the next would take over too late.
+ * Giving up the only link gains nothing: totem then waits for two answers, and knet searches for
  * the MTU again. A link that is added later still takes over before the consensus expires. */
-struct knet_timers knet_only_link_timers(uint32_t token_ms)
+struct knet_timers knet_quick_timers(uint32_t token_ms, bool only_link)
 {
-	struct knet_timers timers = knet_quick_timers(token_ms);
+	uint32_t timeout_ms = max_u32(token_ms / 2, KNET_QUICK_TIMEOUT_MS);
 
-	timers.timeout_ms = max_u32(timers.timeout_ms, min_u32(token_ms, KNET_PATIENT_TIMEOUT_MS));
-	return timers;
+	if (only_link)
+		timeout_ms = max_u32(timeout_ms, min_u32(token_ms, KNET_PATIENT_TIMEOUT_MS));
+	return (struct knet_timers){ .interval_ms = KNET_TICK_MS,
+				     .timeout_ms = timeout_ms,
+				     .pong_count = 1 };
 }
 
 /* A link comes up with one answer more than pong_count says. */

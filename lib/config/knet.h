@@ -17,10 +17,8 @@ struct knet_timers {
 uint32_t knet_links(const struct config_items *items);
 /* The timers that corosync derives from its token. */
 struct knet_timers knet_default_timers(uint32_t token_ms);
-/* The timers that `qarbctl timing --apply` writes for each of several links, and for an only one.
- * They differ only in the timeout. */
-struct knet_timers knet_quick_timers(uint32_t token_ms);
-struct knet_timers knet_only_link_timers(uint32_t token_ms);
+/* The timers that `qarbctl timing --apply` writes. only_link changes nothing but the timeout. */
+struct knet_timers knet_quick_timers(uint32_t token_ms, bool only_link);
 struct link_times knet_link_times(struct knet_timers timers);
 /* returns: the worst times of all links of a configuration. */
 struct link_times knet_worst_times(const struct config_items *items, uint32_t token_ms);

@@ -224,7 +224,7 @@ static uint64_t times_silence_ms(const struct policy *p, struct link_times links
 /* With the default consensus, the next ring forms after two tokens. */
 uint32_t times_token_for(uint32_t silence_ms, bool within_dead_ms)
 {
-	uint32_t return_ms = knet_link_times(knet_quick_timers(silence_ms)).return_ms;
+	uint32_t return_ms = knet_link_times(knet_quick_timers(silence_ms, false)).return_ms;
 	uint32_t neighbour_ms = silence_ms > TIMES_NEIGHBOUR_KEPT_MS ? TIMES_NEIGHBOUR_BACK_MS : 0;
 	uint32_t token_ms = (silence_ms + neighbour_ms + return_ms + TIMES_JOIN_MS + 1) / 2;
 

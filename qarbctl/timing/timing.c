@@ -146,10 +146,7 @@ static void timing_set_links(struct conf *f)
 
 	/* With more than two nodes, totem's token is longer than the key says. */
 	(void)config_totem(&f->items, &c, &ignored);
-	if (__builtin_popcount(links) == 1)
-		timers = knet_only_link_timers(c.policy.token_ms);
-	else
-		timers = knet_quick_timers(c.policy.token_ms);
+	timers = knet_quick_timers(c.policy.token_ms, __builtin_popcount(links) == 1);
 	for (uint32_t link = 0; link < CONFIG_LINKS_MAX; link++) {
 		if ((links & 1U << link) == 0)
 			continue;
@@ -188,7 +185,7 @@ static void timing_tolerate(struct conf *f, const struct config *c, struct timin
  * (corosync.md). */
 static void timing_refuse_leap(const struct config *now, uint64_t token_ms)
 {
-	struct link_times quick = knet_link_times(knet_quick_timers(now->policy.token_ms));
+	struct link_times quick = knet_link_times(knet_quick_timers(now->policy.token_ms, false));
 
 	if (token_ms != 0 && token_ms < times_token_for(TOLERATE_MS_LEAST, false) &&
 	    now->policy.token_ms > 10 * token_ms && now->links.return_ms > quick.return_ms)

@@ -9,7 +9,7 @@
 static void check_link_timers(struct health *h)
 {
 	uint32_t token_ms = h->s->arb.policy.token_ms;
-	struct link_times quick = knet_link_times(knet_quick_timers(token_ms));
+	struct link_times quick = knet_link_times(knet_quick_timers(token_ms, false));
 	struct times_tolerance t;
 
 	if (token_ms >= config_keys[KEY_token].fallback || h->s->node_count < 2 ||
