@@ -11,7 +11,8 @@
 
 #include "crm-snippets/crm.h"
 
-const char *schema_name(const xmlNode *cib)
+/* The schema's name; "none" if the CIB names none. */
+static const char *schema_name(const xmlNode *cib)
 {
 	const char *name = cibxml_attribute(cib, "validate-with");
 

@@ -37,7 +37,8 @@ bool health_may_check_cib(const struct health *h)
 	       (health_has(h, PROBLEM_NO_WATCHDOG) && h->s->arb.evict.known && h->missing == 0);
 }
 
-uint32_t health_wait_ms(const struct health *h)
+/* returns: how long to wait for cibadmin or crm_mon. It is less in an emergency. */
+static uint32_t health_wait_ms(const struct health *h)
 {
 	return health_may_check_cib(h) ? HEALTH_CIB_WAIT_MS : HEALTH_URGENT_WAIT_MS;
 }

@@ -102,7 +102,7 @@ uint64_t status_takeover_ms(const struct policy *p)
 	return policy_has_slots(p) ? timing_own_takeover_ms(p) : timing_qnetd_takeover_ms(p);
 }
 
-uint64_t status_evict_after_ms(const struct ipc_response *r)
+static uint64_t status_evict_after_ms(const struct ipc_response *r)
 {
 	const struct policy *p = &r->status.arb.policy;
 

@@ -19,7 +19,6 @@ bool status_current(const struct ipc_status *s);
 uint32_t status_answer_limit_ms(const struct ipc_status *s);
 /* Why this node cannot use an arbiter. FAILURE_NONE if it can, or if it is still opening it. */
 enum arbiter_failure status_failure(const struct ipc_status *s, uint32_t index);
-uint64_t status_evict_after_ms(const struct ipc_response *r);
 /* When this daemon evicts, to follow "evictions: on, ". */
 const char *status_eviction_times(const struct ipc_response *r);
 /* Follows the countdown of an eviction. `set evict=off` would wait for the disk of the target. */
