@@ -108,15 +108,14 @@ static void check_names(const struct cluster_config *cfg)
 }
 
 /* Whoever has set such a variable does not expect the live CIB to change. */
-void crm_require_live(void)
+void crm_require_live(const char *other_way)
 {
 	const char *variable = cibprograms_clear();
 
 	if (variable != nullptr)
 		crm_end(COMMAND_UNSAFE,
-			"%s is set, but this command would use the live CIB: unset that variable, "
-			"or give --cib FILE",
-			variable);
+			"%s is set, but this command would use the live CIB: unset that variable%s",
+			variable, other_way);
 }
 
 struct cluster_config *crm_open(const char *cib, const char *config, bool newest)
@@ -124,7 +123,7 @@ struct cluster_config *crm_open(const char *cib, const char *config, bool newest
 	struct cluster_config *cfg = memory_keep(sizeof(*cfg));
 
 	if (cib == nullptr)
-		crm_require_live();
+		crm_require_live(", or give --cib FILE");
 	else
 		(void)cibprograms_clear();
 	runner_catch();

@@ -150,7 +150,7 @@ int forget_main(int argc, char **argv)
 		f.id = (uint32_t)id;
 	else
 		f.name = argv[0];
-	crm_require_live();
+	crm_require_live("");
 	node = find_in_cib(&f, f.name != nullptr ? f.name : text_make("%u", f.id));
 	if (node != nullptr)
 		require_idle(node, force);
