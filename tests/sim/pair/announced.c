@@ -94,7 +94,8 @@ static bool has_lease(const struct world *w, const struct node *n)
 }
 
 /* How long corosync may wait for a daemon that has failed. A peer without a daemon may be going
- * back to corosync-qdevice, and needs its times. So may a peer that has not been met yet. */
+ * back to corosync-qdevice, and needs its times. So may a peer that has not been met yet. The
+ * control is the scenario StockDiesCutOff. */
 static uint32_t failed_wait_ms(const struct world *w, uint32_t i)
 {
 	const struct node *n = &w->node[i];

@@ -249,9 +249,11 @@ static void run_decider(struct world *w, uint32_t i)
 		daemon_tell(w, i, &(struct event){ .type = EVENT_POLL_DONE, .u.poll = d->poll[k] });
 	d->poll_count = 0;
 	feed_facts(w, i);
-	for (uint32_t k = 0; k < d->heard_count && world_due(w, d->service_stall_ms); k++)
+	for (uint32_t k = 0; k < d->heard_count && world_due(w, d->service_stall_ms); k++) {
+		n->corosync.met_peer |= d->heard[k].hello.node_id != i + 1;
 		daemon_tell(w, i,
 			    &(struct event){ .type = EVENT_PAIR_HELLO, .u.heard = d->heard[k] });
+	}
 	if (w->now_ms >= d->service_stall_ms)
 		d->heard_count = 0;
 	if (net_opened(w, i))
@@ -390,7 +392,6 @@ void daemon_deliver(struct world *w, uint32_t i, const struct pair_hello *hello)
 
 	if (!is_in_group(w, i) || d->heard_count == HELLOS)
 		return;
-	w->node[i].corosync.met_peer |= hello->node_id != i + 1;
 	d->heard[d->heard_count++] = (struct pair_heard){
 		.hello = *hello,
 		.peer_listens = w->node[i].corosync.together &&
