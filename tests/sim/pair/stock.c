@@ -104,10 +104,11 @@ void stock_run(struct world *w, uint32_t i)
 	}
 	if (s->logged_in && s->fit != n->fit && reports_changes)
 		send_members(w, i);
-	/* It reports the quorum after each new ring, and lms then decides again. */
+	/* It reports the quorum after each new ring, and lms then decides again. After a login,
+	 * that report follows the list of members, which waits for the heuristics. */
 	if (s->logged_in && s->syncing && !n->corosync.syncing && w->plan->lms)
 		send_members(w, i);
-	s->syncing = n->corosync.syncing;
+	s->syncing = n->corosync.syncing || (s->syncing && s->check.ends_ms != 0);
 	if (net_opened(w, i)) {
 		if (n->connection != nullptr)
 			send_request(w, i, (struct qnet_request){ .type = QNET_INIT });
