@@ -77,11 +77,13 @@ static bool find_in_schedules(uint64_t first, uint64_t count, bool lists, char *
 /* Schedules beyond the default count that have failed once. */
 static bool find_in_kept_schedules(char *finding)
 {
-	static const uint64_t seeds[] = { 32696,      33868,	  44805,      2070898230,
-					  2070910557, 2070920482, 3678159603, 3109409421 };
+	static const uint64_t plain[] = { 32696,      33868,	  44805,
+					  2070898230, 2070910557, 2070920482,
+					  3678159603, 3109409421, 0 };
+	static const uint64_t with_sbd[] = { 1032969, 1040199, 1048074, 0 };
 
-	for (size_t i = 0; i < ARRAY_SIZE(seeds); i++)
-		if (schedule_fails(nullptr, seeds[i], finding))
+	for (const uint64_t *seed = schedule_has_sbd ? with_sbd : plain; *seed != 0; seed++)
+		if (schedule_fails(nullptr, *seed, finding))
 			return true;
 	return false;
 }
@@ -182,8 +184,7 @@ static int check_all(uint64_t first, uint64_t runs, bool rules)
 	if (previous == nullptr) {
 		report(&t, !find_in_stories(finding), "stories", finding);
 		finding[0] = 0;
-		if (!schedule_has_sbd)
-			report(&t, !find_in_kept_schedules(finding), "kept schedules", finding);
+		report(&t, !find_in_kept_schedules(finding), "kept schedules", finding);
 	}
 	finding[0] = 0;
 	(void)snprintf(what, sizeof(what), "%" PRIu64 " schedules", runs);
