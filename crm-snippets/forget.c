@@ -94,7 +94,7 @@ static const xmlNode *find_in_cib(const struct forget *f, const char *word)
 	xmlNode *root = runner_read(call, RUNNER_QUICK, &code);
 
 	if (root == nullptr)
-		runner_fail("crm_mon", code);
+		runner_fail(cibprograms_name(call.program), code);
 	if (f->name != nullptr)
 		return cluster_node_element(cibxml_child(root, "nodes"), "name", word);
 	return cibservices_child_with(cibxml_child(root, "nodes"), "node", "id", word);
