@@ -6,7 +6,7 @@
  */
 #include <stdlib.h>
 
-#include "qarbctl/timeline/stretches.h"
+#include "qarbctl/timeline/segments.h"
 
 struct burst {
 	size_t first, end;
@@ -16,18 +16,18 @@ struct burst {
 
 static int burst_compare(const void *a, const void *b)
 {
-	int64_t x = stretch_time(*(const struct stretch_line *const *)a);
-	int64_t y = stretch_time(*(const struct stretch_line *const *)b);
+	int64_t x = segment_time(*(const struct segment_line *const *)a);
+	int64_t y = segment_time(*(const struct segment_line *const *)b);
 
 	return (x > y) - (x < y);
 }
 
 /* Each node votes with its first and its last line. In a tie, no clock is taken to have changed.
  * in: before_ms, the choice of the burst before. */
-static void burst_vote(const struct timeline *t, struct stretch_line *const *line, struct burst *b,
+static void burst_vote(const struct timeline *t, struct segment_line *const *line, struct burst *b,
 		       int64_t before_ms)
 {
-	const struct stretch_line *voter[2 * NODES_MAX + 2];
+	const struct segment_line *voter[2 * NODES_MAX + 2];
 	size_t count = 2 * (size_t)t->node_count + 2;
 
 	for (size_t i = 0; i < count; i++)
@@ -46,10 +46,10 @@ static void burst_vote(const struct timeline *t, struct stretch_line *const *lin
 
 		if (voter[i] == nullptr || voter[i]->behind)
 			continue;
-		by_ms = -stretch_shift(voter[i]);
+		by_ms = -segment_shift(voter[i]);
 		for (size_t k = 0; k < count; k++)
 			if (voter[k] != nullptr &&
-			    llabs(stretch_shift(voter[k]) + by_ms) <= TIMELINE_SKEW_MS)
+			    llabs(segment_shift(voter[k]) + by_ms) <= TIMELINE_SKEW_MS)
 				votes++;
 		if (votes > b->votes ||
 		    (votes == b->votes && llabs(by_ms - before_ms) < llabs(b->by_ms - before_ms))) {
@@ -59,10 +59,10 @@ static void burst_vote(const struct timeline *t, struct stretch_line *const *lin
 	}
 }
 
-static bool burst_overlaps(struct stretch_line *const *line, const struct burst *b)
+static bool burst_overlaps(struct segment_line *const *line, const struct burst *b)
 {
-	return stretch_time(line[b->first]) + b->by_ms <
-	       stretch_time(line[b->first - 1]) + b[-1].by_ms + TIMELINE_REACTION_MS;
+	return segment_time(line[b->first]) + b->by_ms <
+	       segment_time(line[b->first - 1]) + b[-1].by_ms + TIMELINE_REACTION_MS;
 }
 
 /* Of two bursts that would change places, one had wrong clocks: that with fewer votes, or else
@@ -77,7 +77,7 @@ static void burst_join(struct burst *earlier, const struct burst *later)
 	earlier->end = later->end;
 }
 
-void bursts_date(const struct timeline *t, struct stretch_line **line, size_t lines)
+void bursts_date(const struct timeline *t, struct segment_line **line, size_t lines)
 {
 	struct burst *burst = nullptr;
 	size_t count = 0;
@@ -86,7 +86,7 @@ void bursts_date(const struct timeline *t, struct stretch_line **line, size_t li
 		qsort(line, lines, sizeof(*line), burst_compare);
 	for (size_t first = 0, end = 1; first < lines; first = end++) {
 		while (end < lines &&
-		       stretch_time(line[end]) <= stretch_time(line[end - 1]) + TIMELINE_LONGEST_MS)
+		       segment_time(line[end]) <= segment_time(line[end - 1]) + TIMELINE_LONGEST_MS)
 			end++;
 		burst = timeline_grow(burst, count, sizeof(*burst));
 		burst[count] = (struct burst){ .first = first, .end = end };

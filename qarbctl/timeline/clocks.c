@@ -4,12 +4,12 @@
  * the order of the lines in one log, and that all members log a ring at the same moment.
  *
  * So the common rings are dated first, from the newest one back, by a log that has no cut between
- * two of them. Each stretch then moves with its ring. Where the logs contradict each other, a clock
+ * two of them. Each segment then moves with its ring. Where the logs contradict each other, a clock
  * has changed at an unknown moment, and that time is in doubt. bursts.c gives the time of day.
  */
 #include <stdlib.h>
 
-#include "qarbctl/timeline/stretches.h"
+#include "qarbctl/timeline/segments.h"
 
 /* A smaller contradiction can come from whole seconds in a log, or from a busy node. */
 enum { CLOCKS_DOUBT_MS = 3 * TIMELINE_SKEW_MS / 2 };
@@ -32,8 +32,8 @@ struct timeline_doubt {
 /* The newest ring comes first. */
 static int clocks_compare_rings(const void *a, const void *b)
 {
-	const struct timeline_entry *x = (*(const struct stretch_line *const *)a)->e;
-	const struct timeline_entry *y = (*(const struct stretch_line *const *)b)->e;
+	const struct timeline_entry *x = (*(const struct segment_line *const *)a)->e;
+	const struct timeline_entry *y = (*(const struct segment_line *const *)b)->e;
 
 	if (x->ring.seq != y->ring.seq)
 		return x->ring.seq > y->ring.seq ? -1 : 1;
@@ -44,7 +44,7 @@ static int clocks_compare_rings(const void *a, const void *b)
 
 /* A cluster that was made again has the same rings again. Those tell nothing.
  * in: twin, the lines of one ring, sorted by node. */
-static bool clocks_is_common(struct stretch_line *const *twin, size_t count)
+static bool clocks_is_common(struct segment_line *const *twin, size_t count)
 {
 	for (size_t i = 1; i < count; i++)
 		if (twin[i]->e->node_id == twin[i - 1]->e->node_id &&
@@ -60,10 +60,10 @@ struct clocks_vote {
 	int64_t latest_ms; /* that leaves room for the lines until the next ring */
 };
 
-static struct clocks_vote clocks_ask(const struct timeline *t, const struct stretch_line *ring,
-				     const struct stretch_line *end)
+static struct clocks_vote clocks_ask(const struct timeline *t, const struct segment_line *ring,
+				     const struct segment_line *end)
 {
-	const struct stretch_line *next = ring + 1;
+	const struct segment_line *next = ring + 1;
 	struct clocks_vote v = { .ms = ring->ms, .latest_ms = INT64_MAX };
 	int64_t lasts_ms = 0;
 	bool whole = true;
@@ -81,8 +81,8 @@ static struct clocks_vote clocks_ask(const struct timeline *t, const struct stre
 }
 
 /* A difference that the other steps tolerate is left alone. */
-static void clocks_date_ring(const struct timeline *t, struct stretch_line *const *twin,
-			     size_t count, const struct stretch_line *end)
+static void clocks_date_ring(const struct timeline *t, struct segment_line *const *twin,
+			     size_t count, const struct segment_line *end)
 {
 	struct clocks_vote best = { .rank = UINT32_MAX };
 	int64_t latest_ms = INT64_MAX;
@@ -96,7 +96,7 @@ static void clocks_date_ring(const struct timeline *t, struct stretch_line *cons
 	if (best.rank >= 2 && latest_ms < best.ms)
 		best.ms = latest_ms;
 	for (size_t i = 0; i < count; i++) {
-		struct stretch_line *l = twin[i];
+		struct segment_line *l = twin[i];
 		bool agrees = llabs(best.ms - (int64_t)l->e->at_ms) <= TIMELINE_SKEW_MS;
 
 		l->ring_ms = best.ms;
@@ -104,7 +104,7 @@ static void clocks_date_ring(const struct timeline *t, struct stretch_line *cons
 	}
 }
 
-static void clocks_mark_ring(struct stretch_line *const *twin, size_t count)
+static void clocks_mark_ring(struct segment_line *const *twin, size_t count)
 {
 	for (size_t i = 0; i < count; i++) {
 		twin[i]->common = true;
@@ -114,7 +114,7 @@ static void clocks_mark_ring(struct stretch_line *const *twin, size_t count)
 	}
 }
 
-static size_t clocks_count_twins(struct stretch_line *const *ring, size_t rest)
+static size_t clocks_count_twins(struct segment_line *const *ring, size_t rest)
 {
 	size_t count = 1;
 
@@ -123,12 +123,12 @@ static size_t clocks_count_twins(struct stretch_line *const *ring, size_t rest)
 	return count;
 }
 
-static void clocks_date_rings(const struct timeline *t, const struct stretch_lines *all)
+static void clocks_date_rings(const struct timeline *t, const struct segment_lines *all)
 {
-	struct stretch_line **ring = nullptr;
+	struct segment_line **ring = nullptr;
 	size_t count = 0;
 
-	for (struct stretch_line *l = all->line; l < all->end; l++) {
+	for (struct segment_line *l = all->line; l < all->end; l++) {
 		if (l->e->fact != FACT_RING)
 			continue;
 		ring = timeline_grow(ring, count, sizeof(*ring));
@@ -141,7 +141,7 @@ static void clocks_date_rings(const struct timeline *t, const struct stretch_lin
 		if (clocks_is_common(ring + i, twins))
 			clocks_mark_ring(ring + i, twins);
 	}
-	stretches_cut(all);
+	segments_cut(all);
 	for (size_t i = 0, twins; i < count; i += twins) {
 		twins = clocks_count_twins(ring + i, count - i);
 		if (ring[i]->common)
@@ -152,14 +152,14 @@ static void clocks_date_rings(const struct timeline *t, const struct stretch_lin
 
 /* ---- the lines between them ---- */
 
-static struct stretch_line *clocks_next_ring(struct stretch_line *l, const struct stretch_line *end)
+static struct segment_line *clocks_next_ring(struct segment_line *l, const struct segment_line *end)
 {
 	while (l < end && !l->common)
 		l++;
 	return l;
 }
 
-static void clocks_move(struct stretch_line *l, const struct stretch_line *end, int64_t by_ms)
+static void clocks_move(struct segment_line *l, const struct segment_line *end, int64_t by_ms)
 {
 	for (; l < end; l++)
 		l->by_ms = by_ms;
@@ -167,29 +167,29 @@ static void clocks_move(struct stretch_line *l, const struct stretch_line *end, 
 
 /* A clock that has changed unseen has most likely done so in the longest pause.
  * returns: the line after that pause. */
-static struct stretch_line *clocks_find_pause(struct stretch_line *ring,
-					      const struct stretch_line *last)
+static struct segment_line *clocks_find_pause(struct segment_line *ring,
+					      const struct segment_line *last)
 {
-	struct stretch_line *best = ring + 1;
+	struct segment_line *best = ring + 1;
 
-	for (struct stretch_line *l = best; l <= last; l++)
+	for (struct segment_line *l = best; l <= last; l++)
 		best = l->ms - l[-1].ms > best->ms - best[-1].ms ? l : best;
 	return best;
 }
 
 /* in: ring, after which the doubt begins. It ends with the next common one. */
-static void clocks_doubt(struct stretch_line *ring, const struct stretch_line *end)
+static void clocks_doubt(struct segment_line *ring, const struct segment_line *end)
 {
 	do
 		ring->doubtful = true;
 	while (++ring < end && !ring->common);
 }
 
-/* Place the lines of a ring's stretch, up to the next common ring.  returns: their end. */
-static struct stretch_line *clocks_follow_ring(struct stretch_line *ring,
-					       const struct stretch_line *end)
+/* Place the lines of a ring's segment, up to the next common ring.  returns: their end. */
+static struct segment_line *clocks_follow_ring(struct segment_line *ring,
+					       const struct segment_line *end)
 {
-	struct stretch_line *cut = ring + 1;
+	struct segment_line *cut = ring + 1;
 
 	while (cut < end && !cut->cut && !cut->common)
 		cut++;
@@ -204,37 +204,37 @@ static struct stretch_line *clocks_follow_ring(struct stretch_line *ring,
 	return cut;
 }
 
-/* A stretch without a ring moves like its neighbour, unless only that one's clock was behind. */
-static int64_t clocks_inherit(const struct stretch_line *l, const struct stretch_line *neighbour)
+/* A segment without a ring moves like its neighbour, unless only that one's clock was behind. */
+static int64_t clocks_inherit(const struct segment_line *l, const struct segment_line *neighbour)
 {
 	return neighbour->behind && !l->behind ? 0 : neighbour->by_ms;
 }
 
-/* Place the lines before a fixed one, so that no stretch overlaps the next. */
-static void clocks_place_before(const struct stretch_line *first, struct stretch_line *fixed)
+/* Place the lines before a fixed one, so that no segment overlaps the next. */
+static void clocks_place_before(const struct segment_line *first, struct segment_line *fixed)
 {
-	for (struct stretch_line *l = fixed; l > first; l--) {
+	for (struct segment_line *l = fixed; l > first; l--) {
 		l[-1].by_ms = clocks_inherit(l - 1, l);
-		if (l->cut && stretch_time(l - 1) > stretch_time(l))
-			l[-1].by_ms = stretch_time(l) - l[-1].ms;
+		if (l->cut && segment_time(l - 1) > segment_time(l))
+			l[-1].by_ms = segment_time(l) - l[-1].ms;
 	}
 }
 
-static void clocks_place_after(struct stretch_line *fixed, const struct stretch_line *end)
+static void clocks_place_after(struct segment_line *fixed, const struct segment_line *end)
 {
-	for (struct stretch_line *l = fixed + 1; l < end; l++) {
+	for (struct segment_line *l = fixed + 1; l < end; l++) {
 		l->by_ms = clocks_inherit(l, l - 1);
-		if (l->cut && stretch_time(l - 1) > stretch_time(l))
-			l->by_ms = stretch_time(l - 1) - l->ms;
+		if (l->cut && segment_time(l - 1) > segment_time(l))
+			l->by_ms = segment_time(l - 1) - l->ms;
 	}
 }
 
 /* The lines from one ring to the next have a cut. If they overlap there, the later ones give way,
  * but not those that belong to the next ring. */
-static void clocks_join(struct stretch_line *ring, struct stretch_line *cut,
-			struct stretch_line *next)
+static void clocks_join(struct segment_line *ring, struct segment_line *cut,
+			struct segment_line *next)
 {
-	struct stretch_line *fixed = next;
+	struct segment_line *fixed = next;
 	int64_t excess_ms;
 
 	while (!fixed->cut)
@@ -244,40 +244,40 @@ static void clocks_join(struct stretch_line *ring, struct stretch_line *cut,
 	while (!cut->starts && cut < fixed)
 		cut++;
 	clocks_place_after(ring, cut);
-	excess_ms = stretch_time(cut - 1) - stretch_time(fixed);
+	excess_ms = segment_time(cut - 1) - segment_time(fixed);
 	if (excess_ms > CLOCKS_DOUBT_MS && cut - 1 > ring) {
 		clocks_move(clocks_find_pause(ring, cut - 1), cut,
-			    ring->by_ms - (stretch_time(cut - 1) - stretch_time(cut)));
+			    ring->by_ms - (segment_time(cut - 1) - segment_time(cut)));
 		clocks_doubt(ring, next);
 	}
 }
 
 /* Each line stays between the common rings before and after it. */
-static void clocks_keep_order(struct stretch_line *first, struct stretch_line *end)
+static void clocks_keep_order(struct segment_line *first, struct segment_line *end)
 {
 	int64_t ring_ms = INT64_MAX;
 
-	for (struct stretch_line *l = first + 1; l < end; l++)
-		if (!l->common && stretch_time(l) < stretch_time(l - 1) &&
+	for (struct segment_line *l = first + 1; l < end; l++)
+		if (!l->common && segment_time(l) < segment_time(l - 1) &&
 		    (l->by_ms != l[-1].by_ms || l->by_ms != 0))
-			l->by_ms = stretch_time(l - 1) - l->ms;
-	for (struct stretch_line *l = end; l-- > first;) {
+			l->by_ms = segment_time(l - 1) - l->ms;
+	for (struct segment_line *l = end; l-- > first;) {
 		if (l->common)
-			ring_ms = stretch_time(l);
-		else if (stretch_time(l) > ring_ms)
+			ring_ms = segment_time(l);
+		else if (segment_time(l) > ring_ms)
 			l->by_ms = ring_ms - 1 - l->ms;
 	}
 }
 
 /* Without a common ring, the newest line keeps its time. */
-static void clocks_place_log(struct stretch_line *first, struct stretch_line *end)
+static void clocks_place_log(struct segment_line *first, struct segment_line *end)
 {
-	struct stretch_line *ring = clocks_next_ring(first, end);
+	struct segment_line *ring = clocks_next_ring(first, end);
 
 	clocks_place_before(first, ring < end ? ring : end - 1);
 	while (ring < end) {
-		struct stretch_line *cut = clocks_follow_ring(ring, end);
-		struct stretch_line *next = clocks_next_ring(cut, end);
+		struct segment_line *cut = clocks_follow_ring(ring, end);
+		struct segment_line *next = clocks_next_ring(cut, end);
 
 		if (next == end)
 			clocks_place_after(cut - 1, end);
@@ -290,19 +290,19 @@ static void clocks_place_log(struct stretch_line *first, struct stretch_line *en
 
 /* ---- the results ---- */
 
-static void clocks_note_doubts(struct timeline *t, const struct stretch_line *first,
-			       const struct stretch_line *end)
+static void clocks_note_doubts(struct timeline *t, const struct segment_line *first,
+			       const struct segment_line *end)
 {
-	for (const struct stretch_line *l = first; l < end; l++) {
+	for (const struct segment_line *l = first; l < end; l++) {
 		if (!l->doubtful)
 			continue;
 		if (l == first || !l[-1].doubtful) {
 			t->doubt = timeline_grow(t->doubt, t->doubt_count, sizeof(*t->doubt));
 			t->doubt[t->doubt_count++] = (struct timeline_doubt){
-				l->e->node_id, (uint64_t)stretch_time(l), 0
+				l->e->node_id, (uint64_t)segment_time(l), 0
 			};
 		}
-		t->doubt[t->doubt_count - 1].to_ms = l + 1 < end ? (uint64_t)stretch_time(l + 1)
+		t->doubt[t->doubt_count - 1].to_ms = l + 1 < end ? (uint64_t)segment_time(l + 1)
 								 : UINT64_MAX;
 	}
 }
@@ -316,19 +316,19 @@ bool clocks_are_in_doubt(const struct timeline *t, uint32_t node_id, uint64_t at
 	return false;
 }
 
-static void clocks_note_shifts(struct timeline *t, const struct stretch_line *first,
-			       const struct stretch_line *end)
+static void clocks_note_shifts(struct timeline *t, const struct segment_line *first,
+			       const struct segment_line *end)
 {
 	struct timeline_shift *s = nullptr;
 
-	for (const struct stretch_line *l = first; l < end; l++) {
+	for (const struct segment_line *l = first; l < end; l++) {
 		uint64_t at_ms = l->e->at_ms;
 
-		if (s == nullptr || llabs(s->by_ms - stretch_shift(l)) > TIMELINE_SKEW_MS / 2) {
+		if (s == nullptr || llabs(s->by_ms - segment_shift(l)) > TIMELINE_SKEW_MS / 2) {
 			t->shift = timeline_grow(t->shift, t->shift_count, sizeof(*s));
 			s = &t->shift[t->shift_count++];
 			*s = (struct timeline_shift){ l->e->node_id, at_ms, at_ms,
-						      stretch_shift(l) };
+						      segment_shift(l) };
 		}
 		s->last_ms = max_u64(s->last_ms, at_ms);
 	}
@@ -384,7 +384,7 @@ static void clocks_warn(const struct timeline *t)
 	}
 }
 
-static bool clocks_has_ring(const struct stretch_line *l, const struct stretch_line *end)
+static bool clocks_has_ring(const struct segment_line *l, const struct segment_line *end)
 {
 	while (l < end && l->e->fact != FACT_RING)
 		l++;
@@ -392,25 +392,25 @@ static bool clocks_has_ring(const struct stretch_line *l, const struct stretch_l
 }
 
 /* A log without rings, such as pacemaker.log, follows its node's log with rings if there is one. */
-static bool clocks_follows(const struct timeline *t, const struct stretch_line *first,
-			   const struct stretch_line *end, uint64_t with_rings)
+static bool clocks_follows(const struct timeline *t, const struct segment_line *first,
+			   const struct segment_line *end, uint64_t with_rings)
 {
 	return (with_rings & node_names_bit(t, first->e->node_id)) != 0 &&
 	       !clocks_has_ring(first, end);
 }
 
-static void clocks_place_logs(const struct timeline *t, const struct stretch_lines *all,
+static void clocks_place_logs(const struct timeline *t, const struct segment_lines *all,
 			      uint64_t with_rings)
 {
-	struct stretch_line **placed = nullptr;
+	struct segment_line **placed = nullptr;
 	size_t count = 0;
 
-	for (struct stretch_line *first = all->line, *end; first < all->end; first = end) {
-		end = stretches_end_of_log(first, all->end);
+	for (struct segment_line *first = all->line, *end; first < all->end; first = end) {
+		end = segments_end_of_log(first, all->end);
 		if (clocks_follows(t, first, end, with_rings))
 			continue;
 		clocks_place_log(first, end);
-		for (struct stretch_line *l = first; l < end; l++) {
+		for (struct segment_line *l = first; l < end; l++) {
 			placed = timeline_grow(placed, count, sizeof(*placed));
 			placed[count++] = l;
 		}
@@ -421,27 +421,27 @@ static void clocks_place_logs(const struct timeline *t, const struct stretch_lin
 
 void clocks_align(struct timeline *t)
 {
-	const struct stretch_lines all = stretches_gather(t);
+	const struct segment_lines all = segments_gather(t);
 	uint64_t with_rings = 0;
 
-	for (const struct stretch_line *l = all.line; l < all.end; l++)
+	for (const struct segment_line *l = all.line; l < all.end; l++)
 		with_rings |= l->e->fact == FACT_RING ? node_names_bit(t, l->e->node_id) : 0;
 	clocks_date_rings(t, &all);
 	clocks_place_logs(t, &all, with_rings);
-	for (struct stretch_line *first = all.line, *end; first < all.end; first = end) {
-		end = stretches_end_of_log(first, all.end);
+	for (struct segment_line *first = all.line, *end; first < all.end; first = end) {
+		end = segments_end_of_log(first, all.end);
 		clocks_note_doubts(t, first, end);
 		if (!clocks_follows(t, first, end, with_rings))
 			clocks_note_shifts(t, first, end);
 	}
-	for (struct stretch_line *first = all.line, *end; first < all.end; first = end) {
+	for (struct segment_line *first = all.line, *end; first < all.end; first = end) {
 		bool follows;
 
-		end = stretches_end_of_log(first, all.end);
+		end = segments_end_of_log(first, all.end);
 		follows = clocks_follows(t, first, end, with_rings);
-		for (const struct stretch_line *l = first; l < end; l++)
+		for (const struct segment_line *l = first; l < end; l++)
 			l->e->at_ms = follows ? clocks_correct(t, l->e->node_id, l->e->at_ms)
-					      : clocks_add(0, stretch_time(l));
+					      : clocks_add(0, segment_time(l));
 	}
 	for (struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++)
 		if (e->phrase == nullptr)

@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Cuts each node's log into stretches. Within one, the clock is not known to have changed, so the
+/* Cuts each node's log into segments. Within one, the clock is not known to have changed, so the
  * times between its lines hold. Between two, only the order holds. */
-#ifndef QARBCTL_TIMELINE_STRETCHES_H
-#define QARBCTL_TIMELINE_STRETCHES_H
+#ifndef QARBCTL_TIMELINE_SEGMENTS_H
+#define QARBCTL_TIMELINE_SEGMENTS_H
 
 #include "qarbctl/timeline/timeline.h"
 
-struct stretch_line {
+struct segment_line {
 	struct timeline_entry *e;
 	int64_t ms;	 /* its time, without the steps that qarbd has logged */
 	bool begins_log; /* it has no order with the line before it */
-	bool cut;	 /* it begins a stretch */
+	bool cut;	 /* it begins a segment */
 	bool starts;	 /* and does so with a boot, or with the start of Corosync */
 	bool behind;	 /* its clock has gone back, so `ms` only keeps the order */
 	bool common;	 /* a ring that another node has logged, too */
@@ -21,29 +21,29 @@ struct stretch_line {
 };
 
 /* All lines of nodes, log by log. */
-struct stretch_lines {
-	struct stretch_line *line, *end;
+struct segment_lines {
+	struct segment_line *line, *end;
 };
 
-static inline int64_t stretch_time(const struct stretch_line *l)
+static inline int64_t segment_time(const struct segment_line *l)
 {
 	return l->ms + l->by_ms;
 }
 
 /* returns: by how much the line has moved from the time that it was logged with. */
-static inline int64_t stretch_shift(const struct stretch_line *l)
+static inline int64_t segment_shift(const struct segment_line *l)
 {
-	return stretch_time(l) - (int64_t)l->e->at_ms;
+	return segment_time(l) - (int64_t)l->e->at_ms;
 }
 
 /* in: t, whose entries are in the order of reading.  returns: the caller frees `line`. */
-struct stretch_lines stretches_gather(const struct timeline *t);
+struct segment_lines segments_gather(const struct timeline *t);
 /* The common rings must be marked. */
-void stretches_cut(const struct stretch_lines *all);
+void segments_cut(const struct segment_lines *all);
 /* returns: the line that begins the next log, or the end. */
-struct stretch_line *stretches_end_of_log(struct stretch_line *l, const struct stretch_line *end);
+struct segment_line *segments_end_of_log(struct segment_line *l, const struct segment_line *end);
 
 /* bursts.c: add to each `by_ms` what gives the time of day. */
-void bursts_date(const struct timeline *t, struct stretch_line **line, size_t lines);
+void bursts_date(const struct timeline *t, struct segment_line **line, size_t lines);
 
 #endif
