@@ -11,9 +11,6 @@
 
 #include "qarbctl/timeline/segments.h"
 
-/* A smaller contradiction can come from whole seconds in a log, or from a busy node. */
-enum { CLOCKS_DOUBT_MS = 3 * TIMELINE_SKEW_MS / 2 };
-
 /* So much must be added to these times of a node's own clock. */
 struct timeline_shift {
 	uint32_t node_id;
@@ -27,130 +24,7 @@ struct timeline_doubt {
 	uint64_t from_ms, to_ms;
 };
 
-/* ---- the common rings ---- */
-
-/* The newest ring comes first. */
-static int clocks_compare_rings(const void *a, const void *b)
-{
-	const struct timeline_entry *x = (*(const struct segment_line *const *)a)->e;
-	const struct timeline_entry *y = (*(const struct segment_line *const *)b)->e;
-
-	if (x->ring.seq != y->ring.seq)
-		return x->ring.seq > y->ring.seq ? -1 : 1;
-	if (x->ring.node_id != y->ring.node_id)
-		return x->ring.node_id < y->ring.node_id ? -1 : 1;
-	return (x->node_id > y->node_id) - (x->node_id < y->node_id);
-}
-
-/* A cluster that was made again has the same rings again. Those tell nothing.
- * in: twin, the lines of one ring, sorted by node. */
-static bool clocks_is_common(struct segment_line *const *twin, size_t count)
-{
-	for (size_t i = 1; i < count; i++)
-		if (twin[i]->e->node_id == twin[i - 1]->e->node_id &&
-		    llabs((int64_t)(twin[i]->e->at_ms - twin[i - 1]->e->at_ms)) > CLOCKS_DOUBT_MS)
-			return false;
-	return twin[0]->e->node_id != twin[count - 1]->e->node_id;
-}
-
-/* What one log says about the time of a ring. A smaller `rank` is better. */
-struct clocks_vote {
-	uint32_t rank;
-	int64_t ms;
-	int64_t latest_ms; /* that leaves room for the lines until the next ring */
-};
-
-static struct clocks_vote clocks_ask(const struct timeline *t, const struct segment_line *ring,
-				     const struct segment_line *end)
-{
-	const struct segment_line *next = ring + 1;
-	struct clocks_vote v = { .ms = ring->ms, .latest_ms = INT64_MAX };
-	int64_t lasts_ms = 0;
-	bool whole = true;
-
-	for (; next < end && !next->begins_log && next[-1].ring_ms == 0; next++) {
-		whole &= !next->cut;
-		lasts_ms += next->cut ? 0 : next->ms - next[-1].ms;
-	}
-	if (next[-1].ring_ms != 0)
-		v.latest_ms = next[-1].ring_ms - lasts_ms;
-	whole &= next[-1].ring_ms != 0;
-	v.ms = whole ? v.latest_ms : v.ms;
-	v.rank = (whole ? 0U : ring->behind ? 4U : 2U) + (ring->e->node_id == t->own_id ? 0U : 1U);
-	return v;
-}
-
-/* A difference that the other steps tolerate is left alone. */
-static void clocks_date_ring(const struct timeline *t, struct segment_line *const *twin,
-			     size_t count, const struct segment_line *end)
-{
-	struct clocks_vote best = { .rank = UINT32_MAX };
-	int64_t latest_ms = INT64_MAX;
-
-	for (size_t i = 0; i < count; i++) {
-		const struct clocks_vote v = clocks_ask(t, twin[i], end);
-
-		best = v.rank < best.rank ? v : best;
-		latest_ms = v.latest_ms < latest_ms ? v.latest_ms : latest_ms;
-	}
-	if (best.rank >= 2 && latest_ms < best.ms)
-		best.ms = latest_ms;
-	for (size_t i = 0; i < count; i++) {
-		struct segment_line *l = twin[i];
-		bool agrees = llabs(best.ms - (int64_t)l->e->at_ms) <= TIMELINE_SKEW_MS;
-
-		l->ring_ms = best.ms;
-		l->by_ms = (agrees ? (int64_t)l->e->at_ms : best.ms) - l->ms;
-	}
-}
-
-static void clocks_mark_ring(struct segment_line *const *twin, size_t count)
-{
-	for (size_t i = 0; i < count; i++) {
-		twin[i]->common = true;
-		for (size_t k = 0; k < count; k++)
-			twin[i]->agreed |= twin[k]->e->node_id != twin[i]->e->node_id &&
-					   llabs(twin[k]->ms - twin[i]->ms) <= TIMELINE_SKEW_MS;
-	}
-}
-
-static size_t clocks_count_twins(struct segment_line *const *ring, size_t rest)
-{
-	size_t count = 1;
-
-	while (count < rest && ring_same(&ring[count]->e->ring, &ring[0]->e->ring))
-		count++;
-	return count;
-}
-
-static void clocks_date_rings(const struct timeline *t, const struct segment_lines *all)
-{
-	struct segment_line **ring = nullptr;
-	size_t count = 0;
-
-	for (struct segment_line *l = all->line; l < all->end; l++) {
-		if (l->e->fact != FACT_RING)
-			continue;
-		ring = timeline_grow(ring, count, sizeof(*ring));
-		ring[count++] = l;
-	}
-	if (count != 0)
-		qsort(ring, count, sizeof(*ring), clocks_compare_rings);
-	for (size_t i = 0, twins; i < count; i += twins) {
-		twins = clocks_count_twins(ring + i, count - i);
-		if (clocks_is_common(ring + i, twins))
-			clocks_mark_ring(ring + i, twins);
-	}
-	segments_cut(all);
-	for (size_t i = 0, twins; i < count; i += twins) {
-		twins = clocks_count_twins(ring + i, count - i);
-		if (ring[i]->common)
-			clocks_date_ring(t, ring + i, twins, all->end);
-	}
-	free(ring);
-}
-
-/* ---- the lines between them ---- */
+/* ---- the lines between the common rings ---- */
 
 static struct segment_line *clocks_next_ring(struct segment_line *l, const struct segment_line *end)
 {

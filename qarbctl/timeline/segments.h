@@ -6,6 +6,9 @@
 
 #include "qarbctl/timeline/timeline.h"
 
+/* A smaller contradiction can come from whole seconds in a log, or from a busy node. */
+enum { CLOCKS_DOUBT_MS = 3 * TIMELINE_SKEW_MS / 2 };
+
 struct segment_line {
 	struct timeline_entry *e;
 	int64_t ms;	 /* its time, without the steps that qarbd has logged */
@@ -43,6 +46,8 @@ void segments_cut(const struct segment_lines *all);
 /* returns: the line that begins the next log, or the end. */
 struct segment_line *segments_end_of_log(struct segment_line *l, const struct segment_line *end);
 
+/* rings.c: mark the common rings, cut the logs, and give these rings their time. */
+void clocks_date_rings(const struct timeline *t, const struct segment_lines *all);
 /* bursts.c: add to each `by_ms` what gives the time of day. */
 void bursts_date(const struct timeline *t, struct segment_line **line, size_t lines);
 
