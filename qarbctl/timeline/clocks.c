@@ -3,9 +3,9 @@
  * The time of day is least true at a boot, and so after a power cut. Two facts do not depend on it:
  * the order of the lines in one log, and that all members log a ring at the same moment.
  *
- * So the common rings are dated first, from the newest one back, by a log that has no cut between
- * two of them. Each segment then moves with its ring. Where the logs contradict each other, a clock
- * has changed at an unknown moment, and that time is in doubt. bursts.c gives the time of day.
+ * So rings.c dates the common rings, and each segment of a log moves with its ring. Where the logs
+ * contradict each other, a clock has changed at an unknown moment, and that time is in doubt. At
+ * the end, bursts.c gives the time of day.
  */
 #include <stdlib.h>
 
@@ -103,8 +103,8 @@ static void clocks_place_after(struct segment_line *fixed, const struct segment_
 	}
 }
 
-/* The lines from one ring to the next have a cut. If they overlap there, the later ones give way,
- * but not those that belong to the next ring. */
+/* Place the lines between two rings that a cut divides. If those of the first ring reach into those
+ * of the next, their clock has run ahead unseen. */
 static void clocks_join(struct segment_line *ring, struct segment_line *cut,
 			struct segment_line *next)
 {
@@ -300,7 +300,7 @@ void clocks_align(struct timeline *t)
 
 	for (const struct segment_line *l = all.line; l < all.end; l++)
 		with_rings |= l->e->fact == FACT_RING ? node_names_bit(t, l->e->node_id) : 0;
-	clocks_date_rings(t, &all);
+	rings_date(t, &all);
 	clocks_place_logs(t, &all, with_rings);
 	for (struct segment_line *first = all.line, *end; first < all.end; first = end) {
 		end = segments_end_of_log(first, all.end);

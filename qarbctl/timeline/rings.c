@@ -6,7 +6,7 @@
 #include "qarbctl/timeline/segments.h"
 
 /* The newest ring comes first. */
-static int clocks_compare_rings(const void *a, const void *b)
+static int rings_compare(const void *a, const void *b)
 {
 	const struct timeline_entry *x = (*(const struct segment_line *const *)a)->e;
 	const struct timeline_entry *y = (*(const struct segment_line *const *)b)->e;
@@ -20,7 +20,7 @@ static int clocks_compare_rings(const void *a, const void *b)
 
 /* A cluster that was made again has the same rings again. Those tell nothing.
  * in: twin, the lines of one ring, sorted by node. */
-static bool clocks_is_common(struct segment_line *const *twin, size_t count)
+static bool rings_is_common(struct segment_line *const *twin, size_t count)
 {
 	for (size_t i = 1; i < count; i++)
 		if (twin[i]->e->node_id == twin[i - 1]->e->node_id &&
@@ -30,17 +30,17 @@ static bool clocks_is_common(struct segment_line *const *twin, size_t count)
 }
 
 /* What one log says about the time of a ring. A smaller `rank` is better. */
-struct clocks_vote {
+struct rings_vote {
 	uint32_t rank;
 	int64_t ms;
 	int64_t latest_ms; /* that leaves room for the lines until the next ring */
 };
 
-static struct clocks_vote clocks_ask(const struct timeline *t, const struct segment_line *ring,
-				     const struct segment_line *end)
+static struct rings_vote rings_ask(const struct timeline *t, const struct segment_line *ring,
+				   const struct segment_line *end)
 {
 	const struct segment_line *next = ring + 1;
-	struct clocks_vote v = { .ms = ring->ms, .latest_ms = INT64_MAX };
+	struct rings_vote v = { .ms = ring->ms, .latest_ms = INT64_MAX };
 	int64_t lasts_ms = 0;
 	bool whole = true;
 
@@ -57,14 +57,14 @@ static struct clocks_vote clocks_ask(const struct timeline *t, const struct segm
 }
 
 /* A difference that the other steps tolerate is left alone. */
-static void clocks_date_ring(const struct timeline *t, struct segment_line *const *twin,
-			     size_t count, const struct segment_line *end)
+static void rings_date_one(const struct timeline *t, struct segment_line *const *twin, size_t count,
+			   const struct segment_line *end)
 {
-	struct clocks_vote best = { .rank = UINT32_MAX };
+	struct rings_vote best = { .rank = UINT32_MAX };
 	int64_t latest_ms = INT64_MAX;
 
 	for (size_t i = 0; i < count; i++) {
-		const struct clocks_vote v = clocks_ask(t, twin[i], end);
+		const struct rings_vote v = rings_ask(t, twin[i], end);
 
 		best = v.rank < best.rank ? v : best;
 		latest_ms = v.latest_ms < latest_ms ? v.latest_ms : latest_ms;
@@ -80,7 +80,7 @@ static void clocks_date_ring(const struct timeline *t, struct segment_line *cons
 	}
 }
 
-static void clocks_mark_ring(struct segment_line *const *twin, size_t count)
+static void rings_mark(struct segment_line *const *twin, size_t count)
 {
 	for (size_t i = 0; i < count; i++) {
 		twin[i]->common = true;
@@ -90,7 +90,7 @@ static void clocks_mark_ring(struct segment_line *const *twin, size_t count)
 	}
 }
 
-static size_t clocks_count_twins(struct segment_line *const *ring, size_t rest)
+static size_t rings_count_twins(struct segment_line *const *ring, size_t rest)
 {
 	size_t count = 1;
 
@@ -99,7 +99,7 @@ static size_t clocks_count_twins(struct segment_line *const *ring, size_t rest)
 	return count;
 }
 
-void clocks_date_rings(const struct timeline *t, const struct segment_lines *all)
+void rings_date(const struct timeline *t, const struct segment_lines *all)
 {
 	struct segment_line **ring = nullptr;
 	size_t count = 0;
@@ -111,17 +111,17 @@ void clocks_date_rings(const struct timeline *t, const struct segment_lines *all
 		ring[count++] = l;
 	}
 	if (count != 0)
-		qsort(ring, count, sizeof(*ring), clocks_compare_rings);
+		qsort(ring, count, sizeof(*ring), rings_compare);
 	for (size_t i = 0, twins; i < count; i += twins) {
-		twins = clocks_count_twins(ring + i, count - i);
-		if (clocks_is_common(ring + i, twins))
-			clocks_mark_ring(ring + i, twins);
+		twins = rings_count_twins(ring + i, count - i);
+		if (rings_is_common(ring + i, twins))
+			rings_mark(ring + i, twins);
 	}
 	segments_cut(all);
 	for (size_t i = 0, twins; i < count; i += twins) {
-		twins = clocks_count_twins(ring + i, count - i);
+		twins = rings_count_twins(ring + i, count - i);
 		if (ring[i]->common)
-			clocks_date_ring(t, ring + i, twins, all->end);
+			rings_date_one(t, ring + i, twins, all->end);
 	}
 	free(ring);
 }

@@ -19,7 +19,7 @@ struct segment_line {
 	bool common;	 /* a ring that another node has logged, too */
 	bool agreed;	 /* and with the same time */
 	bool doubtful;	 /* its clock has changed by an unknown amount, or at an unknown moment */
-	int64_t ring_ms; /* when that was formed; 0: not known yet */
+	int64_t ring_ms; /* when a common ring was formed; 0: not known yet */
 	int64_t by_ms;	 /* what must be added to `ms` */
 };
 
@@ -47,7 +47,7 @@ void segments_cut(const struct segment_lines *all);
 struct segment_line *segments_end_of_log(struct segment_line *l, const struct segment_line *end);
 
 /* rings.c: mark the common rings, cut the logs, and give these rings their time. */
-void clocks_date_rings(const struct timeline *t, const struct segment_lines *all);
+void rings_date(const struct timeline *t, const struct segment_lines *all);
 /* bursts.c: add to each `by_ms` what gives the time of day. */
 void bursts_date(const struct timeline *t, struct segment_line **line, size_t lines);
 
