@@ -209,8 +209,8 @@ static void a_wrong_clock_moves_no_row_of_another_day(void **)
 		"Initialization.\n"
 		"1766093010.0 one corosync[7]: [TOTEM ] A new membership (1.15) was formed.\n"
 		"1766086010.0 two corosync[7]: [TOTEM ] A new membership (1.15) was formed.\n",
-		"1766086000.0 one qarbd[8]: the clock was set forward by 28800000 ms\n"
-		"1766086000.0 two qarbd[8]: the clock was set forward by 28800000 ms\n",
+		("1766086000.0 one qarbd[8]: the clock was set forward by 28800000 ms\n"
+		 "1766086000.0 two qarbd[8]: the clock was set forward by 28800000 ms\n"),
 		"1766086000.0 one qarbd[8]: the clock was set back by 3600000 ms\n",
 	};
 
