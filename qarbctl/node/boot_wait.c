@@ -44,7 +44,7 @@ static const char *const boot_wait_sentences[] = {
 	[HOLD_MEMBERS] = ("Pacemaker waits up to five minutes for its start on the other members, "
 			  "which may have newer data"),
 	[HOLD_NEWER] = ("Pacemaker waits for its start on the other members, because this node "
-			"may have older data"),
+			"may have older data; switch off a member that cannot start it"),
 	[HOLD_SILENT] = ("Pacemaker waits for its start on all other nodes, because qarbd does not "
 			 "answer"),
 };
