@@ -114,10 +114,11 @@ bool last_bars(const struct pair *p)
 	return is_alone(p) && last_would_wait(p);
 }
 
-/* Each change of a flag costs a hello, and only promoted roles need them. */
+/* Each change of a flag costs a hello, and only promoted roles need them. A node that has never had
+ * a CIB knows of no roles, but its peer may. */
 uint8_t last_hello_flags(const struct pair *p)
 {
-	bool lacks_pacemaker = p->bridge.has_roles && !runs_pacemaker(p);
+	bool lacks_pacemaker = (p->bridge.has_roles || p->bridge.connected) && !runs_pacemaker(p);
 
 	return (uint8_t)((claims_to_be_last(p) ? HELLO_LAST : 0) |
 			 (lacks_pacemaker ? HELLO_NO_PACEMAKER : 0) |
