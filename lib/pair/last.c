@@ -214,6 +214,10 @@ static void run_alone(struct pair *p)
 	/* A daemon of release 1.1.0 leaves no heir, and has the vote while its Pacemaker waits. */
 	if ((votes && is_heir(p)) || (p->held && runs_pacemaker(p)) || decree_votes(&p->decree))
 		inherit(p);
+	/* Its hold has ended, and its Pacemaker has fenced a member that was not ready. */
+	if (p->peer.fenced && p->bridge.connected && runs_pacemaker(p) && !has_old_data(p) &&
+	    RULE(a_fencing_makes_an_heir))
+		inherit(p);
 	/* The peer can now be promoted unseen, and lose power before it has recorded that. */
 	if (!is_heir(p) && RULE(a_lone_former_primary_must_know))
 		p->last.was_primary = false;

@@ -49,6 +49,9 @@ const struct data_story data_stories[] = {
 
 	/* ---- with a qnetd ---- */
 	{ "a_lone_node_must_know", QNETD, 2, .step = { ALL_LOSE_POWER(FOR_GOOD, 10), WAIT(150) } },
+	{ "a_fencing_makes_an_heir", QNETD, 2, .step = {
+		ALL_LOSE_POWER(10, 10), GETS(STANDBY, LATE, FOR_GOOD), WAIT(338),
+		GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(300) } },
 	{ "an_heir_needs_both_pacemakers", QNETD, 2, .step = {
 		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 60), WAIT(13), GETS(PRIMARY, NO_POWER, FOR_GOOD),
 		GETS(STANDBY, NO_BRIDGE, 1), WAIT(150) } },

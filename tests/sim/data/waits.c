@@ -149,6 +149,11 @@ static void follow_node(struct data *d, uint32_t i)
 	else if (track(d, &r->last_ms, m->role == ROLE_PRIMARY && machines_use_arbiter(d, i)) >=
 		 SETTLED_MS)
 		r->after_boot = true;
+	/* The last primary has waited five minutes for its member, and then fenced it. */
+	if (host_has_qnetd && i == d->last_primary && m->view.members == machines_all(d) &&
+	    !d->machine[1 - i].on && m->may_run == bit_of(i) && r->quiet_ms <= m->pacemaker_ms &&
+	    !has(d, i, READ_ONLY))
+		r->now = true;
 	if (m->pacemaker != PACEMAKER_JOINED)
 		r->now = false;
 	if (m->pacemaker == PACEMAKER_STOPPING)
