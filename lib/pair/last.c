@@ -114,11 +114,10 @@ bool last_bars(const struct pair *p)
 	return is_alone(p) && last_would_wait(p);
 }
 
-/* Each change of a flag costs a hello, and only promoted roles need them. A node that has never had
- * a CIB knows of no roles, but its peer may. */
+/* Each change of a flag costs a hello, and only promoted roles need them. */
 uint8_t last_hello_flags(const struct pair *p)
 {
-	bool lacks_pacemaker = (p->bridge.has_roles || p->bridge.connected) && !runs_pacemaker(p);
+	bool lacks_pacemaker = p->bridge.has_roles && !runs_pacemaker(p);
 
 	return (uint8_t)((claims_to_be_last(p) ? HELLO_LAST : 0) |
 			 (lacks_pacemaker ? HELLO_NO_PACEMAKER : 0) |
@@ -157,9 +156,12 @@ static void follow_heir(struct pair *p, const struct pair_hello *its)
 
 static void follow_record(struct pair *p, const struct pair_hello *its)
 {
-	/* Two Corosyncs need no vote, so that Pacemaker can promote at any time. */
+	/* Two Corosyncs need no vote, so that Pacemaker can promote at any time. A peer without a
+	 * CIB knows of no roles, and sends no flag about its Pacemaker. */
+	bool is_certain = its->flags != 0 || p->unable == UNABLE_SHUTDOWN;
 	bool may_promote = peer_runs_pacemaker(its) &&
-			   (runs_pacemaker(p) || RULE(any_other_pacemaker_ends_the_record));
+			   (runs_pacemaker(p) ||
+			    (is_certain && RULE(any_other_pacemaker_ends_the_record)));
 
 	if (peer_is_primary(its) && !is_primary(p) && RULE(a_primary_outdates_its_peer))
 		fall_behind(p);
