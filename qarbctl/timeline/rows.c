@@ -110,7 +110,7 @@ static struct timeline_incident *rows_find_incident(const struct timeline *t,
 	uint32_t node_id = node_names_find_name(t, r->outage->from);
 	bool node_left = kind == OUTAGE_NODE_LOST || kind == OUTAGE_SHUTDOWN ||
 			 kind == OUTAGE_UNSEEN || r->sum.ring_seq != 0;
-	struct timeline_incident *best = nullptr;
+	struct timeline_incident *best = nullptr, *of_ring = nullptr;
 	size_t count = 0;
 
 	if (!outage_is_certain(&r->sum) || kind == OUTAGE_DISABLED)
@@ -119,14 +119,21 @@ static struct timeline_incident *rows_find_incident(const struct timeline *t,
 		struct timeline_incident *i = &t->incident[k];
 		bool own = i->node_id == node_id;
 
-		if (own && i->loss != nullptr && i->loss->ring.seq == r->sum.ring_seq)
-			return i;
+		if (i->loss != nullptr && i->loss->ring.seq == r->sum.ring_seq) {
+			if (own)
+				return i;
+			/* The node may have been removed since, or have another id. */
+			if (node_names_index(t, i->node_id) >= t->names.nodes.count)
+				of_ring = i;
+		}
 		if ((kind != OUTAGE_NO_QUORUM && !(own && node_left)) || !rows_meets(t, r, i))
 			continue;
 		count++;
 		if (best == nullptr || rows_distance_ms(r, i) < rows_distance_ms(r, best))
 			best = i;
 	}
+	if (of_ring != nullptr)
+		return of_ring;
 	return kind == OUTAGE_UNSEEN && count > 1 ? nullptr : best;
 }
 

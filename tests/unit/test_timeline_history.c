@@ -244,10 +244,8 @@ static void a_reversed_journal_gives_the_same_history(void **)
 static void no_wrong_clock_invents_or_hides_an_incident(void **)
 {
 	static const char *const programs_of_awk[] = {
-		"$2 == \"node2\" { by = -2 }",
-		"$2 == \"node2\" { by = 3600 }",
-		"$2 == \"node1\" { by = -8 * 86400 }",
-		"$1 < boot + 10 { by = -400 * 86400 }",
+		"$2 == \"node2\" { by = -2 }",		 "$2 == \"node2\" { by = 3600 }",
+		"$2 == \"node1\" { by = -8 * 86400 }",	 "$1 < boot + 10 { by = -400 * 86400 }",
 		"/System Init|Runtime Jou/ { by = 45 }",
 	};
 	char file[BLKDEV_PATH_SIZE];

@@ -94,6 +94,15 @@ static void the_ring_names_the_incident_whatever_the_clocks_say(void **)
 	expect_not("\n2  ");
 }
 
+static void the_ring_also_names_the_incident_of_a_node_that_was_removed(void **)
+{
+	write_conf("nodelist {\n node {\n  nodeid: 1\n  name: one\n }\n}\n");
+	have_records(true, back("one", "app", 0xa, 0xb, 27000, lost));
+	history("text");
+	expect("node 2  no line says why  app      1.5 to 8.0 s\n");
+	expect_not("\n2  ");
+}
+
 static void no_service_has_moved_only_if_the_records_cover_that_time(void **)
 {
 	char path[BLKDEV_PATH_SIZE];
@@ -284,6 +293,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(an_incident_gets_its_time_from_the_records),
 		TEST(the_ring_names_the_incident_whatever_the_clocks_say),
+		TEST(the_ring_also_names_the_incident_of_a_node_that_was_removed),
 		TEST(no_service_has_moved_only_if_the_records_cover_that_time),
 		TEST(a_failure_beside_an_incident_has_its_own_row),
 		TEST(a_stop_for_lack_of_quorum_is_named_beside_its_incident),
