@@ -132,7 +132,8 @@ static bool resize_add(struct conf *f, const struct config *cluster, const struc
 }
 
 /* returns: whether the file was edited. */
-static bool resize_remove(struct conf *f, const struct config *cluster, const char *name)
+static bool resize_remove(struct conf *f, const struct config *cluster, const char *name,
+			  bool temporary)
 {
 	uint32_t n = resize_find(cluster, name);
 
@@ -142,6 +143,13 @@ static bool resize_remove(struct conf *f, const struct config *cluster, const ch
 	}
 	if (cluster->nodes.count == 1)
 		COMMAND_FAIL(COMMAND_UNSAFE, "no node would be left");
+	/* Pacemaker keeps a node's attributes under its id. */
+	if (temporary && cluster->nodes.node_id[n] > resize_free_id(&cluster->nodes))
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "%s would return with another id, and so without its attributes: note "
+			     "them, "
+			     "and leave out --temporary",
+			     name);
 	conf_remove_node(f, cluster->nodes.node_id[n]);
 	return true;
 }
@@ -164,7 +172,7 @@ static int resize_change(const struct change_options *o, bool add, const struct 
 	if (add)
 		edited = resize_add(&f, &old.cluster, node);
 	else
-		edited = resize_remove(&f, &old.cluster, node->name);
+		edited = resize_remove(&f, &old.cluster, node->name, o->temporary);
 	if (!edited)
 		return change_apply(o, &f);
 	if (add && old.config.policy.end_consensus && old.cluster.nodes.count == 2)
