@@ -22,8 +22,7 @@ static const char forget_help[] =
 	"Remove a node that has left the cluster from the CIB and from Pacemaker's memory.\n"
 	"NODE is its name or its id.\n"
 	"\n"
-	"  --dry-run         only check that this is safe\n"
-	"  --force           go on although Pacemaker does not know that the node runs nothing\n"
+	"  --dry-run         only check that the node runs no service\n"
 	"  -h, --help        print this and exit\n"
 	"\n"
 	"Exit status: 0 done, 1 failed, 2 usage, 3 cluster not running, 4 refused because unsafe,\n"
@@ -101,7 +100,7 @@ static const xmlNode *find_in_cib(const struct forget *f, const char *word)
 }
 
 /* Pacemaker would start the services of a forgotten node elsewhere, and fence nothing first. */
-static void require_idle(const xmlNode *node, bool force)
+static void require_idle(const xmlNode *node)
 {
 	const char *name = cibxml_attribute(node, "name");
 	bool idle = cibxml_has(node, "unclean", "false") &&
@@ -109,11 +108,30 @@ static void require_idle(const xmlNode *node, bool force)
 
 	if (cibxml_has(node, "online", "true"))
 		crm_end(COMMAND_UNSAFE, "%s is online: stop its cluster first", name);
-	if (!idle && !force)
+	if (!idle)
 		crm_end(COMMAND_UNSAFE,
 			"Pacemaker has not fenced %s, which may still run services: switch it off, "
 			"and run 'stonith_admin --confirm %s'",
 			name, text_word(name));
+}
+
+/* Pacemaker would learn of such a node again, and fence it because it has never seen it. */
+static void require_unlisted(const char *name)
+{
+	const struct cluster_config *cfg = crm_open(nullptr, nullptr, false);
+
+	for (ARRAY_EACH(n, cfg->node)) {
+		bool is_renamed = n->corosync_name != nullptr &&
+				  !cluster_same_name(n->name, n->corosync_name);
+		bool is_renumbered = n->corosync_id != 0 && n->corosync_id != n->id;
+
+		if (n->in_corosync && !is_renamed && !is_renumbered &&
+		    cluster_same_name(n->name, name))
+			crm_end(COMMAND_UNSAFE,
+				"%s is in the nodelist of corosync.conf: run 'qarbctl node remove "
+				"%s'",
+				name, text_word(name));
+	}
 }
 
 /* This reaches the fencer and the attribute manager, too. */
@@ -132,10 +150,9 @@ static void remove_from_cib(const char *name)
 
 int forget_main(int argc, char **argv)
 {
-	bool dry_run = false, force = false;
+	bool dry_run = false;
 	const struct command_option options[] = {
 		{ .name = "dry-run", .flag = &dry_run },
-		{ .name = "force", .flag = &force },
 		{ .name = nullptr },
 	};
 	const struct command_line line = { "forget", forget_help, options, 1, 1, "one NODE" };
@@ -153,9 +170,11 @@ int forget_main(int argc, char **argv)
 	crm_require_live("");
 	node = find_in_cib(&f, f.name != nullptr ? f.name : text_make("%u", f.id));
 	if (node != nullptr)
-		require_idle(node, force);
+		require_idle(node);
 	if (dry_run)
 		return COMMAND_DONE;
+	if (node != nullptr)
+		require_unlisted(cibxml_attribute(node, "name"));
 	if (!purge_from_controllers(&f))
 		return command_refuse(COMMAND_FAILED,
 				      "Pacemaker's controller does not answer, or keeps %s: see "
@@ -163,6 +182,8 @@ int forget_main(int argc, char **argv)
 				      argv[0]);
 	if (node != nullptr)
 		remove_from_cib(cibxml_attribute(node, "name"));
-	(void)printf("Pacemaker does not know %s any more.\n", text_line("%s", argv[0]));
+	(void)printf(node != nullptr ? "Pacemaker does not know %s any more.\n"
+				     : "The CIB has no node %s.\n",
+		     text_line("%s", argv[0]));
 	return COMMAND_DONE;
 }

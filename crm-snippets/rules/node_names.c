@@ -30,7 +30,7 @@ static void report_only_in_cib(const struct cluster_config *cfg, const struct cl
 			     "to fence it"
 			   : "");
 	finding_remedy(out,
-		       "add it to the nodelist, or run qarb-crm forget --force %s if it has left "
+		       "add it to the nodelist, or run qarb-crm forget %s if it has left "
 		       "permanently",
 		       text_word(n->name));
 }

@@ -150,6 +150,13 @@ static void pacemaker_forgets_a_removed_node_unless_it_returns(void **)
 	demand(node("remove", "node3") == 0 && mock->forgotten == 0 && !said("qarb-crm"));
 }
 
+static void a_node_that_would_get_another_id_is_not_removed_temporarily(void **)
+{
+	begin(LMS(PAIR PLAIN(4), ""));
+	demand(node("remove", "--temporary", "node4") == COMMAND_UNSAFE && said("another id"));
+	demand(mock->changes == 0);
+}
+
 static void a_node_that_may_run_services_is_not_removed(void **)
 {
 	begin_with_pacemaker(COMMAND_UNSAFE);
@@ -163,7 +170,7 @@ static void a_stopped_pacemaker_does_not_hold_up_a_removal(void **)
 {
 	begin_with_pacemaker(COMMAND_NOT_RUNNING);
 	demand(node("remove", "node3") == 0 && is_in_force(pair));
-	demand(said("start it, and run 'qarb-crm forget --force node3'"));
+	demand(said("start it, and run 'qarb-crm forget node3'"));
 }
 
 #define TWO_LINKS(id) NODE(id, LINK(0, id) LINK(2, id))
@@ -213,6 +220,7 @@ int main(void)
 		cmocka_unit_test(a_change_that_could_cost_quorum_or_data_is_refused),
 		cmocka_unit_test(the_votes_of_the_device_follow_the_nodes_without_a_pause),
 		cmocka_unit_test(pacemaker_forgets_a_removed_node_unless_it_returns),
+		cmocka_unit_test(a_node_that_would_get_another_id_is_not_removed_temporarily),
 		cmocka_unit_test(a_node_that_may_run_services_is_not_removed),
 		cmocka_unit_test(a_stopped_pacemaker_does_not_hold_up_a_removal),
 		cmocka_unit_test(a_new_node_gets_the_links_that_the_others_have),

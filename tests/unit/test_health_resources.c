@@ -478,7 +478,7 @@ static void an_unclean_node_outside_the_nodelist_blocks_every_failover(void **)
 	crm_mon = STATE("<node id='3' name='old' type='member' unclean='true'/>", "");
 	h = health_examine(&shown);
 	assert_string_equal(codes_of(h), "unlisted-node-unclean");
-	assert_non_null(strstr(h->advice, "qarb-crm forget --force old"));
+	assert_non_null(strstr(h->advice, "qarb-crm forget old"));
 	assert_int_equal(h->verdict, HEALTH_UNPROTECTED);
 	assert_int_equal(h->fatal_nodes, h->members);
 	free(l);

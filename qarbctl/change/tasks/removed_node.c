@@ -55,7 +55,7 @@ bool task_remove_from_pacemaker(const struct job *job)
 
 	if (removed_node_has_cib() && !removed_node_run(node_id, nullptr))
 		command_warn("Pacemaker cannot be asked here. If it runs on no node, start it, and "
-			     "run 'qarb-crm forget --force %s'",
+			     "run 'qarb-crm forget %s'",
 			     node_name(&job->before, node_id));
 	return true;
 }

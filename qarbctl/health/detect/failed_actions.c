@@ -140,7 +140,7 @@ static void check_unlisted(struct health *h, xmlXPathContext *x)
 	if (name[0] != 0)
 		PROBLEM_RAISE(h, UNLISTED_UNCLEAN, .what = name,
 			      .value = text_make("make sure that %s runs no service, and run "
-						 "'qarb-crm forget --force %s'",
+						 "'qarb-crm forget %s'",
 						 name, name));
 }
 

@@ -29,8 +29,9 @@ step "it has the vote" within 90 votes node3
 step "Pacemaker takes it" within 120 is_online node3
 [ "$tool" != pcs ] || step "it gets a fence device and a level" add_fencing
 steady
-step "Pacemaker keeps a node that is online" exits 4 told on node1 qarb-crm forget --force node3
+step "Pacemaker keeps a node that is online" exits 4 told on node1 qarb-crm forget node3
 step "its cluster stops" on node3 sh -c 'systemctl stop pacemaker && systemctl stop qarbd qarb-fence-bridge corosync'
+step "Pacemaker keeps a node of the nodelist" exits 4 told on node1 qarb-crm forget node3
 step "the controllers are slow" both slow_down_controller
 step "one command removes it" remove_node3
 step "node1 has forgotten it" not is_listed node1

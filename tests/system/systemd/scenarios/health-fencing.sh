@@ -50,7 +50,7 @@ step "the cluster is healthy" is_healthy
 step "a node that no longer exists returns to the CIB" on node1 cibadmin --create --scope nodes --xml-text '<node id="3" uname="node3"/>'
 step "health names it" within 30 reports "UNPROTECTED[^:]* problem: Pacemaker starts no service until it has fenced node3"
 step "it may still run services" eval 'on node1 qarb-crm forget 3 2>&1 | grep "has not fenced node3"'
-step "the advice is followed" on node1 qarb-crm forget --force node3
+step "the advice is followed" on node1 sh -c 'stonith_admin --confirm node3 && sleep 3 && qarb-crm forget node3'
 step "the cluster is healthy" is_healthy
 
 step "old failures are forgotten" on node1 crm_resource --cleanup
