@@ -278,3 +278,13 @@ bool cluster_is_only_in_cib(const struct cluster_config *cfg, const struct clust
 			return !n->in_corosync;
 	return false;
 }
+
+bool cluster_is_renamed(const struct cluster_node *n)
+{
+	return n->corosync_name != nullptr && !cluster_same_name(n->name, n->corosync_name);
+}
+
+bool cluster_is_renumbered(const struct cluster_node *n)
+{
+	return n->corosync_id != 0 && n->corosync_id != n->id;
+}

@@ -121,12 +121,10 @@ static void require_unlisted(const char *name)
 	const struct cluster_config *cfg = crm_open(nullptr, nullptr, false);
 
 	for (ARRAY_EACH(n, cfg->node)) {
-		bool is_renamed = n->corosync_name != nullptr &&
-				  !cluster_same_name(n->name, n->corosync_name);
-		bool is_renumbered = n->corosync_id != 0 && n->corosync_id != n->id;
+		bool is_listed = n->in_corosync && !cluster_is_renamed(n) &&
+				 !cluster_is_renumbered(n);
 
-		if (n->in_corosync && !is_renamed && !is_renumbered &&
-		    cluster_same_name(n->name, name))
+		if (is_listed && cluster_same_name(n->name, name))
 			crm_end(COMMAND_UNSAFE,
 				"%s is in the nodelist of corosync.conf: run 'qarbctl node remove "
 				"%s'",

@@ -40,7 +40,7 @@ static void check_node(const struct cluster_node *n, struct findings *out)
 {
 	const char *word = text_word(n->name);
 
-	if (n->corosync_name != nullptr && !cluster_same_name(n->name, n->corosync_name)) {
+	if (cluster_is_renamed(n)) {
 		finding_add(out, SEVERITY_ERROR, cibxml_id(n->xml),
 			    "node %u is %s in the CIB and %s in corosync.conf", n->id, n->name,
 			    n->corosync_name);
@@ -50,7 +50,7 @@ static void check_node(const struct cluster_node *n, struct findings *out)
 			       word);
 	}
 	/* The node was matched by name, because no node of the CIB has its id. */
-	if (n->corosync_id != 0 && n->corosync_id != n->id) {
+	if (cluster_is_renumbered(n)) {
 		finding_add(out, SEVERITY_ERROR, cibxml_id(n->xml),
 			    "%s is node %u in the CIB and node %u in corosync.conf", n->name, n->id,
 			    n->corosync_id);
