@@ -8,7 +8,7 @@
  *  - as the last node: it is the primary, and its peer is no heir. That is recorded for the next
  *    boot.
  *
- * A second record shows that the peer has been the primary after this node. Only the hold uses it.
+ * A second record shows that the peer has been the primary after this node.
  */
 #include "pair/rules.h"
 
@@ -205,6 +205,12 @@ static bool has_replaced_peer(const struct pair *p)
 	       decree_votes(&p->decree) || !RULE(a_primary_fences_before_it_is_last);
 }
 
+/* Pacemaker does that after its hold, to a member that is not ready. */
+static bool has_fenced_peer(const struct pair *p)
+{
+	return p->peer.fenced && p->bridge.connected && runs_pacemaker(p);
+}
+
 static void run_alone(struct pair *p)
 {
 	bool votes = p->now_ms < p->lease.vote_until_ms || decree_votes(&p->decree);
@@ -216,9 +222,7 @@ static void run_alone(struct pair *p)
 	/* A daemon of release 1.1.0 leaves no heir, and has the vote while its Pacemaker waits. */
 	if ((votes && is_heir(p)) || (p->held && runs_pacemaker(p)) || decree_votes(&p->decree))
 		inherit(p);
-	/* Its hold has ended, and its Pacemaker has fenced a member that was not ready. */
-	if (p->peer.fenced && p->bridge.connected && runs_pacemaker(p) && !has_old_data(p) &&
-	    RULE(a_fencing_makes_an_heir))
+	if (has_fenced_peer(p) && !has_old_data(p) && RULE(a_fencing_makes_an_heir))
 		inherit(p);
 	/* The peer can now be promoted unseen, and lose power before it has recorded that. */
 	if (!is_heir(p) && RULE(a_lone_former_primary_must_know))
