@@ -27,11 +27,9 @@ static int burst_compare(const void *a, const void *b)
 static void burst_vote(const struct timeline *t, struct segment_line *const *line, struct burst *b,
 		       int64_t before_ms)
 {
-	const struct segment_line *voter[2 * NODES_MAX + 2];
+	const struct segment_line *voter[2 * NODES_MAX + 2] = {};
 	size_t count = 2 * (size_t)t->node_count + 2;
 
-	for (size_t i = 0; i < count; i++)
-		voter[i] = nullptr;
 	for (size_t i = b->first; i < b->end; i++) {
 		size_t n = 2 *
 			   (size_t)min_u32(node_names_index(t, line[i]->e->node_id), t->node_count);

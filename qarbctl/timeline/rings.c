@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds the rings that several nodes have logged, and dates them from the newest one back. A log
- * without a cut between two of them tells how far apart they are. */
+ * without a cut between two of them shows how far apart they are. */
 #include <stdlib.h>
 
 #include "qarbctl/timeline/segments.h"
@@ -29,9 +29,13 @@ static bool rings_is_common(struct segment_line *const *twin, size_t count)
 	return twin[0]->e->node_id != twin[count - 1]->e->node_id;
 }
 
-/* What one log says about the time of a ring. A smaller `rank` is better. */
+/* How a log knows the time of a ring. The best way comes first. */
+enum rings_source { RINGS_BY_NEXT_RING, RINGS_BY_CLOCK, RINGS_BY_WRONG_CLOCK, RINGS_NO_SOURCE };
+
+/* What one log says about the time of a ring. */
 struct rings_vote {
-	uint32_t rank;
+	enum rings_source source;
+	bool is_own;
 	int64_t ms;
 	int64_t latest_ms; /* that leaves room for the lines until the next ring */
 };
@@ -40,7 +44,10 @@ static struct rings_vote rings_ask(const struct timeline *t, const struct segmen
 				   const struct segment_line *end)
 {
 	const struct segment_line *next = ring + 1;
-	struct rings_vote v = { .ms = ring->ms, .latest_ms = INT64_MAX };
+	struct rings_vote v = { .source = ring->behind ? RINGS_BY_WRONG_CLOCK : RINGS_BY_CLOCK,
+				.is_own = ring->e->node_id == t->own_id,
+				.ms = ring->ms,
+				.latest_ms = INT64_MAX };
 	int64_t lasts_ms = 0;
 	bool whole = true;
 
@@ -48,28 +55,37 @@ static struct rings_vote rings_ask(const struct timeline *t, const struct segmen
 		whole &= !next->cut;
 		lasts_ms += next->cut ? 0 : next->ms - next[-1].ms;
 	}
-	if (next[-1].ring_ms != 0)
-		v.latest_ms = next[-1].ring_ms - lasts_ms;
-	whole &= next[-1].ring_ms != 0;
-	v.ms = whole ? v.latest_ms : v.ms;
-	v.rank = (whole ? 0U : ring->behind ? 4U : 2U) + (ring->e->node_id == t->own_id ? 0U : 1U);
+	if (next[-1].ring_ms == 0)
+		return v;
+	v.latest_ms = next[-1].ring_ms - lasts_ms;
+	if (whole) {
+		v.source = RINGS_BY_NEXT_RING;
+		v.ms = v.latest_ms;
+	}
 	return v;
+}
+
+static bool rings_is_better(const struct rings_vote *a, const struct rings_vote *b)
+{
+	if (a->source != b->source)
+		return a->source < b->source;
+	return a->is_own && !b->is_own;
 }
 
 /* A difference that the other steps tolerate is left alone. */
 static void rings_date_one(const struct timeline *t, struct segment_line *const *twin, size_t count,
 			   const struct segment_line *end)
 {
-	struct rings_vote best = { .rank = UINT32_MAX };
+	struct rings_vote best = { .source = RINGS_NO_SOURCE };
 	int64_t latest_ms = INT64_MAX;
 
 	for (size_t i = 0; i < count; i++) {
 		const struct rings_vote v = rings_ask(t, twin[i], end);
 
-		best = v.rank < best.rank ? v : best;
+		best = rings_is_better(&v, &best) ? v : best;
 		latest_ms = v.latest_ms < latest_ms ? v.latest_ms : latest_ms;
 	}
-	if (best.rank >= 2 && latest_ms < best.ms)
+	if (best.source != RINGS_BY_NEXT_RING && latest_ms < best.ms)
 		best.ms = latest_ms;
 	for (size_t i = 0; i < count; i++) {
 		struct segment_line *l = twin[i];

@@ -61,7 +61,8 @@ static void segment_doubt_steps(struct segment_line *first, const struct segment
 			agreed = l->agreed;
 			doubtful = false;
 		}
-		l->doubtful = doubtful |= agreed && l->e->fact == FACT_CLOCK;
+		doubtful |= agreed && l->e->fact == FACT_CLOCK;
+		l->doubtful = doubtful;
 	}
 }
 
