@@ -107,7 +107,7 @@ static void check_names(const struct cluster_config *cfg)
 	}
 }
 
-/* Whoever has set such a variable does not expect the live CIB to change. */
+/* A user who has set such a variable does not expect the live CIB to change. */
 void crm_require_live(const char *other_way)
 {
 	const char *variable = cibprograms_clear();

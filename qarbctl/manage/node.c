@@ -147,8 +147,7 @@ static bool resize_remove(struct conf *f, const struct config *cluster, const ch
 	if (temporary && cluster->nodes.node_id[n] > resize_free_id(&cluster->nodes))
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     "%s would return with another id, and so without its attributes: note "
-			     "them, "
-			     "and leave out --temporary",
+			     "them, and leave out --temporary",
 			     name);
 	conf_remove_node(f, cluster->nodes.node_id[n]);
 	return true;

@@ -293,7 +293,7 @@ static void watch_record(struct data *d, uint32_t i)
 	}
 }
 
-/* A promotion can be told only afterwards: in a hello, or in a slot while its node can write. */
+/* A promotion shows only afterwards: in a hello, or in a slot while its node can write. */
 static void watch_slot(struct data *d, uint32_t i)
 {
 	const struct machine *m = &d->machine[i];
