@@ -300,6 +300,21 @@ void cpg_messages_close(void)
 	(void)cpg_finalize(cpg_messages_handle);
 }
 
+/* Pacemaker counts the final zero as part of its group's name. */
+bool cpg_messages_find_pacemaker(uint32_t own_node_id, bool *runs)
+{
+	struct cpg_name group = { sizeof("crmd"), "crmd" };
+	struct cpg_address list[CPG_MEMBERS_MAX];
+	int count = CPG_MEMBERS_MAX;
+
+	if (cpg_membership_get(cpg_messages_handle, &group, list, &count) != CS_OK)
+		return false;
+	*runs = false;
+	for (int i = 0; i < count; i++)
+		*runs = *runs || list[i].nodeid != own_node_id;
+	return true;
+}
+
 int cpg_messages_fd(void)
 {
 	int fd = -1;
