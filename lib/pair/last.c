@@ -14,10 +14,7 @@
 
 #include "model/weight.h"
 
-enum {
-	LOGIN_AWAITED_MS = 5000,
-	REMOVAL_AWAITED_MS = 10000,
-};
+enum { LOGIN_AWAITED_MS = 5000 };
 
 static bool is_primary(const struct pair *p)
 {
@@ -55,16 +52,10 @@ static bool has_old_data(const struct pair *p)
 	return record_holds(p->last.old_data, p->bridge.recorded_outdated);
 }
 
-/* The peer must become no heir while the record may outlast a power cut. But a record that cannot
- * be removed, as on a read-only disk, must not cost the next failover. */
+/* The peer must become no heir while the record may outlast a power cut. */
 static bool claims_to_be_last(const struct pair *p)
 {
-	bool removal_has_failed = p->now_ms >= p->last.removal_until_ms &&
-				  RULE(a_record_that_stays_is_disowned);
-
-	if (is_last(p))
-		return true;
-	return p->bridge.recorded_last && !removal_has_failed && RULE(a_record_goes_first);
+	return is_last(p) || (p->bridge.recorded_last && RULE(a_record_goes_first));
 }
 
 static bool is_heir(const struct pair *p)
@@ -247,8 +238,6 @@ void last_run(struct pair *p)
 	bool has_ended = bridge_past_note(&l->bridge, &p->bridge) &&
 			 RULE(a_short_run_leaves_no_heir);
 
-	if (l->record != RECORD_REMOVE)
-		l->removal_until_ms = p->now_ms + REMOVAL_AWAITED_MS;
 	l->was_primary = l->was_primary || is_primary(p);
 	if (is_primary(p) && has_old_data(p))
 		l->old_data = RECORD_REMOVE;
@@ -263,6 +252,4 @@ void last_run(struct pair *p)
 	wake_at(p, p->start_ms + BRIDGE_AWAITED_MS);
 	wake_at(p, l->heir.until_ms);
 	wake_at(p, l->login_until_ms);
-	if (l->record == RECORD_REMOVE)
-		wake_at(p, l->removal_until_ms);
 }

@@ -15,8 +15,8 @@ mtype = { no_fault, a_lone_node_must_know, an_heir_needs_both_pacemakers, a_hand
 	  an_heir_ends_with_pacemaker, a_refusal_ends_an_heir, an_heir_without_the_vote_ends,
 	  a_primary_stays_an_heir,
 	  the_primary_is_last_after_a_stop, any_other_pacemaker_ends_the_record, a_record_goes_first,
-	  a_record_that_stays_is_disowned, a_primary_fences_before_it_is_last,
-	  a_lone_former_primary_must_know };
+	  a_fencing_makes_an_heir, a_primary_fences_before_it_is_last,
+	  a_lone_former_primary_must_know, a_primary_outdates_its_peer };
 
 typedef machine {
 	/* Corosync and Pacemaker. */
@@ -26,14 +26,17 @@ typedef machine {
 	/* qarbd. */
 	bit heir, lasting, was_primary, held;
 	mtype record = AS_IT_IS;
-	bit on_disk, overdue; /* the record, and its removal has failed for 10 s */
+	bit on_disk, overdue; /* the record, and its removal has failed */
+	bit old_data;	      /* the second record, which is flushed at once */
 	/* The peer's last hello, and whether that is of this ring. */
 	bit heard, its_last, its_primary;
 	mtype its_pacemaker = OFF; /* also OFF after its fencing */
 	/* For the judges. */
 	bit older;    /* the peer has a newer version of the data */
 	bit follows;  /* it has run beside the peer, and cannot know that it was left behind */
+	bit unaware;  /* it has not been the peer's member since that was promoted */
 	bit due;      /* it must ask for the vote, as long as its Pacemaker runs */
+	bit due_for_now; /* the same for five minutes */
 	bit due_after_boot
 };
 
@@ -43,8 +46,7 @@ bit link; /* the nodes have a common ring that works */
 #define ME node[me]
 #define PEER node[1 - me]
 #define IS_LAST(n) (n.record == WRITE || (n.record == AS_IT_IS && n.on_disk))
-#define CLAIMS(n) (IS_LAST(n) || (n.on_disk && RULE(a_record_goes_first) && \
-				  !(n.overdue && RULE(a_record_that_stays_is_disowned))))
+#define CLAIMS(n) (IS_LAST(n) || (n.on_disk && RULE(a_record_goes_first)))
 #define ASKS(n) (n.heir || IS_LAST(n) || !RULE(a_lone_node_must_know))
 #define UNFLUSHED(n) (n.record != AS_IT_IS && n.on_disk != (n.record == WRITE))
 #define HAS_HEARD(n, p) (n.heard && n.its_last == CLAIMS(p) && n.its_primary == p.primary && \
@@ -58,7 +60,7 @@ bit link; /* the nodes have a common ring that works */
 #define WHEN(condition, action) if :: condition -> action :: else fi
 
 inline inherit() { ME.heir = 1; ME.lasting = 0 }
-inline give_way() { ME.heir = 0; ME.was_primary = 0; ME.record = REMOVE }
+inline give_way() { ME.heir = 0; ME.was_primary = 0; ME.record = REMOVE; ME.old_data = 1 }
 
 inline follow_heir()
 {
@@ -77,7 +79,8 @@ inline follow_heir()
 
 inline follow_record()
 {
-	WHEN(ME.its_primary && !ME.primary, ME.was_primary = 0);
+	WHEN(ME.its_primary && !ME.primary && RULE(a_primary_outdates_its_peer),
+	     ME.was_primary = 0; ME.old_data = 1);
 	if
 	:: ME.its_primary || (ME.its_pacemaker == RUNS && (ME.pacemaker == RUNS ||
 			      RULE(any_other_pacemaker_ends_the_record))) ->
@@ -102,7 +105,7 @@ inline run_alone()
 
 inline last_run()
 {
-	WHEN(ME.primary, ME.was_primary = 1);
+	WHEN(ME.primary, ME.was_primary = 1; ME.old_data = 0);
 	WHEN(ME.together && ME.heir, inherit());
 	WHEN(ME.together && ME.heard, ME.held = 0; follow_heir(); follow_record());
 	WHEN(ME.on && !ME.together, run_alone());
@@ -112,7 +115,7 @@ inline last_run()
 /* The judges know no rule. Replication is asynchronous, so a primary always has the newer data. */
 inline judge_commits()
 {
-	WHEN(ME.primary, PEER.older = 1);
+	WHEN(ME.primary, PEER.older = 1; PEER.unaware = PEER.unaware && !(link && ALL_HEARD));
 	WHEN(ME.pacemaker == RUNS && BESIDE, ME.follows = 1);
 	WHEN(ME.pacemaker != RUNS && !ME.held, ME.follows = 0);
 	/* Once Pacemaker may promote, or the peer has begun to hand over, a failover stands. */
@@ -127,12 +130,16 @@ inline judge_waits()
 	/* Until a role shows it, a node cannot know that the peer's record is outdated. */
 	WHEN(ME.together && (ME.its_last || PEER.on_disk) && !ME.primary && !PEER.primary,
 	     ME.due = 0; ME.due_after_boot = 0);
+	/* The known fault: a record that cannot be removed leaves no heir. */
+	WHEN(PEER.on_disk && PEER.overdue && !ME.primary, ME.due = 0);
 	WHEN(PEER.vote || PEER.primary, ME.due_after_boot = 0);
-	WHEN(AT_REST && MAY_ACT && (ME.primary || (BESIDE && PEER.primary)), ME.due = 1);
+	WHEN(AT_REST && MAY_ACT && (ME.primary || (BESIDE && PEER.primary && !PEER.overdue)),
+	     ME.due = 1);
 	WHEN(AT_REST && !UNFLUSHED(ME) && ((ME.vote && ME.primary && MAY_PROMOTE_ALONE && ME.due) ||
 	     (ME.primary && link && PEER.pacemaker == OFF)), ME.due_after_boot = 1);
 	WHEN(BESIDE, ME.due_after_boot = 0);
-	assert(ASKS(ME) || !(ME.due || ME.due_after_boot))
+	WHEN(PEER.on || ME.pacemaker != RUNS, ME.due_for_now = 0);
+	assert(ASKS(ME) || !(ME.due || ME.due_for_now || ME.due_after_boot))
 }
 
 #ifdef WAITS
@@ -204,6 +211,7 @@ inline event()
 		WHEN(!ME.lasting && RULE(an_heir_without_the_vote_ends), ME.heir = 0);
 		WHEN(!ME.held, ME.follows = 0);
 		WHEN(ME.older || !PEER.older, ME.due = 0);
+		ME.due_for_now = 0;
 		printf("%d has had no vote for five minutes\n", me)
 
 	/* qarbd. */
@@ -220,6 +228,7 @@ inline event()
 	:: ME.on && !UNFLUSHED(ME) && ALL_HEARD ->
 		restart_daemon(ME); WHEN(!RULE(an_heir_outlasts_its_daemon), ME.heir = 0);
 		WHEN(!ME.primary && !ME.older, ME.due = 0);
+		ME.due_for_now = 0;
 		printf("%d restarts qarbd\n", me)
 #endif
 
@@ -236,9 +245,20 @@ inline event()
 	:: MAY_ACT && ME.vote && !ME.needs_no_fencing ->
 		power_off(PEER); ME.needs_no_fencing = 1; ME.its_pacemaker = OFF;
 		printf("%d fences its peer\n", me)
+	/* The hold has ended after five minutes. An outdated node is still held, unless it is an heir. */
+	:: link && AT_REST && ME.pacemaker == RUNS && PEER.pacemaker == OFF && !ME.needs_no_fencing &&
+	   (!ME.old_data || ME.heir) ->
+		/* asynchronous: it has run all the time. newest-data: the promotion has left no trace. */
+		WHEN(ME.follows || (ME.unaware && !PEER.on_disk), ME.older = 0);
+		WHEN(PEER.older && !ME.old_data, ME.due_for_now = 1);
+		power_off(PEER); ME.needs_no_fencing = 1; ME.its_pacemaker = OFF;
+		WHEN(!ME.old_data && RULE(a_fencing_makes_an_heir), inherit());
+		printf("%d fences a member\n", me)
 	:: (link -> AT_REST : !UNFLUSHED(ME)) && !ME.primary && !PEER.primary &&
 	   (MAY_PROMOTE_ALONE || (MAY_ACT && BESIDE && !ME.older)) ->
 		ME.primary = 1; WHEN(link, PEER.its_primary = 1);
+		ME.unaware = 0; PEER.unaware = !PEER.older || PEER.unaware;
+		WHEN(link, PEER.unaware = 0);
 		WHEN(link && !PEER.overdue, PEER.on_disk = 0; PEER.record = AS_IT_IS);
 		printf("%d is promoted\n", me)
 	fi;
