@@ -19,6 +19,7 @@ nobody_fenced_itself() { ! grep -E '(node.) fences \1' "$shared/events"; }
 switch_on() { rm -f "$shared/$1.off" && within 90 on "$1" systemctl -q is-active basic.target 2>/dev/null; }
 is_held() { on "$1" sh -c 'test -e /run/qarb-wait/reason && ! pidof pacemakerd && ! systemctl is-active follower'; }
 stays_held() { within 30 is_held "$1" && throughout 5 is_held "$1"; }
+has_mark() { on "$1" test -e /var/lib/qarb/old-data; }
 waits_for() { health_has "$1" "cold_start waits for $2"; }
 
 lag() {
@@ -36,6 +37,14 @@ add_follower() {
 		printf "%s\n" [Unit] After=pacemaker.service [Service] "ExecStart=/bin/sleep infinity" \
 			[Install] WantedBy=multi-user.target >/etc/systemd/system/follower.service
 		systemctl enable follower'
+}
+
+# Pacemaker does not start while /lab/late exists.
+add_delay() {
+	on "$1" sh -ec "
+		mkdir -p /etc/systemd/system/pacemaker.service.d
+		printf '%s\n' [Service] \"ExecStartPre=/bin/sh -c 'while [ -e /lab/late ]; do sleep 1; done'\" \
+			>/etc/systemd/system/pacemaker.service.d/late.conf"
 }
 
 start_at_boot() {

@@ -5,7 +5,6 @@
 
 . "${here:?}/lab/powercut.sh"
 
-has_mark() { on "$1" test -e /var/lib/qarb/old-data; }
 is_outdated() { health_has "$1" 'because this node may have older data'; }
 
 # stops_unheard NODE ROWS
@@ -30,13 +29,6 @@ stops_unheard() {
 	step "it is the primary again" within 180 is_writable "$serving"
 	step "no commit is lost" has_rows "$serving" "$2"
 	step "the mark is gone" within 10 not has_mark "$1"
-}
-
-add_delay() {
-	on "$1" sh -ec "
-		mkdir -p /etc/systemd/system/pacemaker.service.d
-		printf '%s\n' [Service] \"ExecStartPre=/bin/sh -c 'while [ -e /lab/late ]; do sleep 1; done'\" \
-			>/etc/systemd/system/pacemaker.service.d/late.conf"
 }
 
 make_database witness:arbiter.example.org
