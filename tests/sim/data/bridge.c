@@ -3,7 +3,7 @@
 #include "model/weight.h"
 #include "tests/sim/data/data.h"
 
-enum { GRACE_MS = 10000, DELAY_MAX_MS = 400 };
+enum { GRACE_MS = 10000, DELAY_MAX_MS = 400, LOOK_MS = 1000 };
 
 /* Until it has seen Pacemaker join, a new bridge knows nothing for some time. */
 static enum unable find_unable(const struct data *d, const struct machine *m)
@@ -18,6 +18,19 @@ static enum unable find_unable(const struct data *d, const struct machine *m)
 	    (m->pacemaker == PACEMAKER_STARTED && d->now_ms < m->pacemaker_ms + GRACE_MS))
 		return m->unable;
 	return UNABLE_STOPPED;
+}
+
+/* qarbd asks corosync for them, which notices a cut only with its next ring. */
+static void look_for_pacemakers(const struct data *d, struct machine *m, uint32_t i)
+{
+	if (d->now_ms < m->looks_ms)
+		return;
+	m->looks_ms = d->now_ms + LOOK_MS;
+	for (EACH_NODE(k, d))
+		if (k != i && machines_can_talk(d, i, k))
+			m->others_running = (m->others_running & ~bit_of(k)) |
+					    (machines_with(d, PACEMAKER_STARTED) & bit_of(k));
+	m->others_running &= m->view.members;
 }
 
 void bridge_run(struct data *d, uint32_t i)
@@ -39,5 +52,7 @@ void bridge_run(struct data *d, uint32_t i)
 		f.weight = m->role == ROLE_PRIMARY ? WEIGHT_PROMOTED + 1 : 0;
 		f.unable = m->unable;
 	}
+	look_for_pacemakers(d, m, i);
+	f.others_run = m->others_running != 0;
 	host_report(i, &f);
 }

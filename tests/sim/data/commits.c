@@ -12,7 +12,6 @@ enum {
 	RECORDED_MS = 1000,
 	DECISION_MS = 4000, /* a node that is alone keeps its old quorum for so long */
 	STARTED_MS = 15000, /* a new qarbd may not write at once */
-	NOTICED_MS = 16000, /* a node that rests has missed the arbiter */
 	SHOWN_MS = 2000,    /* for the bridge's report, and a write */
 	/* Clocks drift, and corosync needs some seconds to notice a change. */
 	FIVE_MINUTES_LEAST_MS = 280000,
@@ -72,20 +71,16 @@ static const char *find_excuse(const struct data *d, const struct batch *b, uint
 	if (l->was_cut_off && d->commits.cut_ms[i] >= b->begin_ms &&
 	    (host_has_qnetd || b->end_ms < b->begin_ms + DECISION_MS))
 		return "asynchronous: the standby was cut off from everything";
-	if (l->has_waited && l->met && (!host_has_qnetd || !b->is_shown))
+	/* Without the arbiter, a node cannot tell whether the primary has outlasted it. */
+	if (l->has_waited && (host_has_qnetd ? l->met && !b->is_shown : l->met || !l->could_know))
 		return "newest-data: the primary or its Pacemaker has not returned in time";
 	return nullptr;
 }
 
-static const char *find_known_fault(const struct data *d, const struct batch *b, uint32_t i)
+static const char *find_known_fault(const struct data *d, uint32_t i)
 {
-	if ((d->commits.stale & bit_of(i)) != 0)
-		return "the disk was read-only";
-	if (host_has_qnetd || b->is_shown || (b->lack[i].met && d->nodes == 2))
-		return nullptr;
-	if ((d->commits.stopped_blind & bit_of(i)) == 0)
-		return "the primary could not write";
-	return nullptr;
+	return (d->commits.stale & bit_of(i)) != 0 ? "commits are lost: the disk was read-only"
+						   : nullptr;
 }
 
 static void remove_batches(struct data *d, bool (*goes)(const struct data *, const struct batch *))
@@ -134,7 +129,7 @@ static void excuse_failover(struct data *d, struct batch *b, uint32_t i)
 	if (excuse != nullptr)
 		data_say(d, i, "may lose the commits since %u (%s)", (unsigned)b->begin_ms, excuse);
 	else if (b->known_fault == nullptr)
-		b->known_fault = find_known_fault(d, b, i);
+		b->known_fault = find_known_fault(d, i);
 }
 
 /* returns: the nodes whose Pacemaker runs, unless node i can know that it shuts down. */
@@ -153,6 +148,21 @@ static uint32_t seem_to_go_on(const struct data *d, uint32_t i)
 	return set;
 }
 
+/* The primary shows itself in its slot, and to its members. */
+static void watch_knowledge(struct data *d, struct batch *b, uint32_t i)
+{
+	const struct machine *m = &d->machine[i];
+	struct lack *l = &b->lack[i];
+	uint64_t writes_ms = d->commits.writes_ms[b->writer];
+	bool is_idle_member = m->pacemaker < PACEMAKER_STARTED && m->bridge_ms != 0 &&
+			      d->machine[b->writer].role == ROLE_PRIMARY &&
+			      (machines_ring(d, i) & bit_of(b->writer)) != 0;
+
+	if (track(d, &l->idle_ms, is_idle_member) >= SHOWN_MS ||
+	    (writes_ms != 0 && d->now_ms >= max_u64(writes_ms, b->begin_ms) + SHOWN_MS))
+		l->could_know = true;
+}
+
 static void watch_lack(struct data *d, struct batch *b, uint32_t i)
 {
 	const struct machine *m = &d->machine[i];
@@ -165,10 +175,14 @@ static void watch_lack(struct data *d, struct batch *b, uint32_t i)
 		     (m->view.members & b->holders & d->commits.just_died)) != 0)
 		l->met = l->has_run_on = true;
 	/* The cluster goes on with what that Pacemaker has begun. */
-	for (EACH_NODE(k, d))
-		if (runs && (machines_ring(d, i) & ~b->holders & bit_of(k)) != 0 &&
-		    b->lack[k].has_run_on && d->machine[k].pacemaker >= PACEMAKER_STARTED)
+	for (EACH_NODE(k, d)) {
+		if (!runs || (machines_ring(d, i) & ~b->holders & bit_of(k)) == 0 ||
+		    d->machine[k].pacemaker < PACEMAKER_STARTED)
+			continue;
+		if (b->lack[k].has_run_on)
 			l->met = l->has_run_on = true;
+		l->has_waited |= b->lack[k].has_waited;
+	}
 	l->ran_apart |= runs && (m->has_met & b->holders) != 0 &&
 			(m->view.members & b->holders) == 0;
 	l->came_first = l->ran_apart && (l->came_first || holders_in_ring != 0);
@@ -194,7 +208,7 @@ static void judge_loss(struct data *d, struct batch *b, uint32_t i)
 	if (b->may_be_lost || (!is_needless && find_excuse(d, b, i) != nullptr))
 		return;
 	if (!is_needless && b->known_fault == nullptr)
-		b->known_fault = find_known_fault(d, b, i);
+		b->known_fault = find_known_fault(d, i);
 	if (b->known_fault != nullptr)
 		d->known_fault = b->known_fault;
 	else
@@ -308,22 +322,6 @@ static void watch_slot(struct data *d, uint32_t i)
 		b->is_shown |= b->writer == i && (c->shown & bit_of(i)) != 0;
 }
 
-/* Such a node knows that no slot shows what the other nodes do from then on. */
-static void watch_stop(struct data *d, uint32_t i)
-{
-	const struct machine *m = &d->machine[i];
-	struct commits *c = &d->commits;
-
-	if (m->pacemaker == PACEMAKER_JOINED && m->view.members != bit_of(i))
-		c->stopped_blind &= ~bit_of(i);
-	else if (m->pacemaker == PACEMAKER_STOPPING && m->view.quorate &&
-		 m->view.members != bit_of(i) &&
-		 d->right[i].quiet_ms + STARTED_MS <= m->pacemaker_ms &&
-		 c->reach_ms[i] + NOTICED_MS <= m->pacemaker_ms &&
-		 d->now_ms >= m->pacemaker_ms + SECOND_MS)
-		c->stopped_blind |= bit_of(i);
-}
-
 void commits_run(struct data *d)
 {
 	struct commits *c = &d->commits;
@@ -345,7 +343,6 @@ void commits_run(struct data *d)
 		if (has(d, i, CUT_OFF) || has(d, i, NO_ARBITER) || has(d, i, ISOLATED))
 			c->blind_ms = d->now_ms + STARTED_MS;
 		watch_record(d, i);
-		watch_stop(d, i);
 		if (m->role == ROLE_PRIMARY) {
 			acknowledge(d, i);
 			replicate(d, i);
@@ -357,6 +354,7 @@ void commits_run(struct data *d)
 		for (EACH_NODE(i, d)) {
 			if ((b->holders & bit_of(i)) != 0)
 				continue;
+			watch_knowledge(d, b, i);
 			watch_lack(d, b, i);
 			excuse_failover(d, b, i);
 		}

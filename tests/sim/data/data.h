@@ -64,6 +64,8 @@ struct machine {
 	uint64_t bridge_ms;  /* since when the bridge is connected */
 	enum unable unable;  /* its last result */
 	uint64_t reports_ms; /* when it next reports */
+	uint64_t looks_ms;   /* when qarbd next looks for other Pacemakers */
+	uint32_t others_running;
 };
 
 /* What the judge of commits knows of a node that lacks a batch. */
@@ -77,6 +79,8 @@ struct lack {
 	bool by_previous;  /* the previous release has let its Pacemaker start */
 	bool had_previous; /* it had that release when the batch was written */
 	bool declared;	   /* `qarbctl alone` */
+	bool could_know;   /* that the writer has gone on, by the arbiter or as its member */
+	uint64_t idle_ms;  /* since when it is that member, without Pacemaker */
 	uint64_t alone_ms; /* since when it could have seen such a node return */
 	uint64_t held_ms;  /* since when it is held beside one */
 };
@@ -97,12 +101,10 @@ struct batch {
 struct commits {
 	uint32_t count;
 	struct batch batch[DATA_BATCHES_MAX];
-	uint32_t seen_running;	/* the nodes whose Pacemaker ran when the primary last heard them */
-	uint32_t stale;		/* the nodes whose qarbd could not change its files beside a peer */
-	uint32_t stopped_blind; /* the nodes whose Pacemaker has stopped during an outage of the
-				   arbiter */
-	uint32_t given_up;	/* by `qarbctl alone` on another node, until they can learn that */
-	uint32_t shown;		/* the primaries that could tell the others */
+	uint32_t seen_running; /* the nodes whose Pacemaker ran when the primary last heard them */
+	uint32_t stale;	       /* the nodes whose qarbd could not change its files beside a peer */
+	uint32_t given_up;     /* by `qarbctl alone` on another node, until they can learn that */
+	uint32_t shown;	       /* the primaries that could tell the others */
 	uint64_t writes_ms[DATA_NODES_MAX]; /* since when */
 	uint64_t blind_ms;		    /* until then, some node may lack the arbiter */
 	uint32_t running;   /* the nodes whose Pacemaker goes on, or is about to start */
@@ -124,12 +126,14 @@ struct right {
 	bool has_lost;	      /* another side has had quorum, and it has not been back */
 	bool was_previous;    /* its release in the last tick */
 	bool peer_is_joining; /* when it was last seen */
+	bool peer_is_stale;   /* its primary could not change its files */
 	uint32_t partition;   /* the nodes that it can talk to */
 	uint64_t reach_ms;    /* since when it reaches the arbiter beside the primary */
 	uint64_t quiet_ms;    /* since when no qarbd or bridge has been restarted */
 	uint64_t behind_ms;   /* since when it is held beside a Pacemaker that runs */
 	uint64_t holds_ms;    /* until then, a qnetd may keep its lone vote for it */
 	uint64_t last_ms;     /* since when it has been the last node */
+	uint64_t away_ms;     /* since when it is off, while the last primary is on */
 	uint64_t blind_ms;    /* since when it has had neither the primary nor quorum */
 	uint64_t ready_ms;    /* since when nothing keeps it from serving */
 	uint64_t able_ms;     /* the same, except for a member whose Pacemaker is late */
@@ -216,6 +220,7 @@ extern const struct data_story data_stories[];
 bool schedule_ring_is_whole(const struct data *d);
 bool schedule_all_have_started(const struct data *d);
 bool schedule_all_have_joined(const struct data *d);
+bool schedule_has_a_primary(const struct data *d);
 /* in: story, nullptr for random events; previous, the release of some nodes, or nullptr. */
 struct outcome schedule_play(const struct data_story *story, uint64_t seed,
 			     const struct release *previous, bool verbose);

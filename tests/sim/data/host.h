@@ -18,6 +18,7 @@ struct host_view {
 	bool corosync, daemon; /* they run */
 	bool has_started;      /* qarbd uses the arbiter. After a crash it first watches its slot */
 	bool is_previous;      /* qarbd is of the previous release */
+	bool has_vote;	       /* it says yes; only with slots */
 	/* What votequorum has announced last: */
 	uint32_t members;
 	bool quorate;

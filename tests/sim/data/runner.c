@@ -80,8 +80,7 @@ static void check_schedules(struct tally *t, const struct data_options *o)
 		if (any_fault(found) == nullptr)
 			continue;
 		printf("# --data --seed %" PRIu64 ": %s%s\n", seed,
-		       found.violation != nullptr ? "" : "commits are lost by a known fault: ",
-		       any_fault(found));
+		       found.violation != nullptr ? "" : "a known fault: ", any_fault(found));
 		(void)fflush(stdout);
 		if (found.violation != nullptr)
 			failed++;

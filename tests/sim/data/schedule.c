@@ -50,9 +50,14 @@ bool schedule_all_have_joined(const struct data *d)
 	       machines_with(d, PACEMAKER_STOPPING) == 0;
 }
 
+bool schedule_has_a_primary(const struct data *d)
+{
+	return pacemaker_primaries(d) != 0;
+}
+
 static bool serves(const struct data *d)
 {
-	return schedule_all_have_joined(d) && pacemaker_primaries(d) != 0;
+	return schedule_all_have_joined(d) && schedule_has_a_primary(d);
 }
 
 bool schedule_ring_is_whole(const struct data *d)

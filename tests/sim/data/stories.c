@@ -10,8 +10,6 @@
 	GETS(PRIMARY, NO_POWER, primary_s), GETS(STANDBY, NO_POWER, standby_s)
 /* The primary goes on alone, and has commits that the standby lacks. */
 #define STANDBY_IS_AWAY(s) GETS(STANDBY, NO_CLUSTER, s), WAIT(30)
-/* Its new qarbd has not seen Pacemaker stop. */
-#define STANDBY_IS_IDLE GETS(STANDBY, NO_PACEMAKER, 70), WAIT(15), GETS(STANDBY, NO_DAEMON, 1), WAIT(35)
 #define FOR_GOOD 900
 /* To find another seed, play random schedules without that rule. */
 #define SEED(rule_, seed_) { .rule = #rule_, .arbiter = SLOTS, .seed = (seed_) }
@@ -26,7 +24,9 @@ const struct data_story data_stories[] = {
 		STANDBY_IS_AWAY(40), GETS(STANDBY, LATE, FOR_GOOD), GETS(PRIMARY, NO_POWER, 20), WAIT(600) } },
 	{ "an_outdated_node_is_held", ANY_ARBITER, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, NO_POWER, 20), GETS(PRIMARY, LATE, 500), WAIT(520) } },
-	SEED(a_blind_node_is_held, 31012786),
+	{ "a_blind_node_is_held", SLOTS, 2, .step = {
+		STANDBY_IS_AWAY(40), GETS(STANDBY, CUT_OFF, 600), GETS(PRIMARY, NO_POWER, 20),
+		GETS(PRIMARY, LATE, 600), WAIT(600) } },
 	{ "a_silent_daemon_frees_no_node", ANY_ARBITER, 2, .step = {
 		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 150), WAIT(30), GETS(STANDBY, NO_DAEMON, 100),
 		WAIT(200) } },
@@ -96,9 +96,6 @@ const struct data_story data_stories[] = {
 	{ "the_last_node_has_no_heir", QNETD, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, READ_ONLY, 60), UNTIL(all_have_joined), WAIT(3),
 		GETS(PRIMARY, NO_POWER, 150), WAIT(120), GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(150) } },
-	{ "a_record_that_stays_is_disowned", QNETD, 2, .step = {
-		STANDBY_IS_AWAY(40), GETS(PRIMARY, READ_ONLY, FOR_GOOD), WAIT(70),
-		GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(250) } },
 	{ .rule = "only_a_primary_is_last", .arbiter = QNETD, .seed = 42011809 },
 	{ "a_primary_fences_before_it_is_last", QNETD, 2, .step = {
 		GETS(NOBODY, NO_FENCING, 30), GETS(STANDBY, ISOLATED, 90), GETS(STANDBY, CUT_OFF, 90), WAIT(15),
@@ -118,12 +115,12 @@ const struct data_story data_stories[] = {
 	{ "the_wait_needs_the_arbiters", SLOTS, 2, .step = {
 		ALL_LOSE_POWER(420, 10), WAIT(40), GETS(NOBODY, NO_ARBITER, 300), WAIT(400) } },
 	{ "a_node_without_pacemaker_is_cold", SLOTS, 2, .step = {
-		STANDBY_IS_IDLE, GETS(PRIMARY, NO_POWER, 200), WAIT(200) } },
+		GETS(STANDBY, NO_PACEMAKER, 70), WAIT(50), ALL_LOSE_POWER(FOR_GOOD, 10), WAIT(500) } },
 	{ "a_primary_is_marked_across_boots", SLOTS, 2, .step = {
 		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 60), WAIT(50), GETS(PRIMARY, NO_POWER, 200),
 		WAIT(220) } },
 	{ "a_primary_outdates_a_cold_node", SLOTS, 2, .step = {
-		STANDBY_IS_IDLE, GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(500) } },
+		GETS(STANDBY, NO_PACEMAKER, 70), WAIT(50), ALL_LOSE_POWER(FOR_GOOD, 10), WAIT(500) } },
 	{ "an_outdated_node_is_marked_across_boots", SLOTS, 2, .step = {
 		GETS(STANDBY, NO_PACEMAKER, 50), WAIT(30), GETS(PRIMARY, NO_POWER, FOR_GOOD),
 		GETS(STANDBY, NO_POWER, 10), WAIT(500) } },
@@ -136,7 +133,19 @@ const struct data_story data_stories[] = {
 	{ "a_stop_in_an_outage_outdates", SLOTS, 2, .step = {
 		GETS(NOBODY, NO_ARBITER, 200), WAIT(60), GETS(PRIMARY, NO_PACEMAKER, 150), WAIT(100),
 		ALL_LOSE_POWER(10, FOR_GOOD), WAIT(500) } },
-	{ "a_demotion_in_an_outage_outdates", SLOTS, 2, .step = {
+	{ "a_stop_in_an_outage_outdates", SLOTS, 2, .step = {
+		GETS(NOBODY, NO_ARBITER, 260), WAIT(60), GETS(PRIMARY, NO_POWER, 10), GETS(PRIMARY, LATE, 200),
+		WAIT(190), ALL_LOSE_POWER(10, FOR_GOOD), WAIT(500) } },
+	{ "a_seen_primary_needs_no_record", SLOTS, 2, .step = {
+		GETS(NOBODY, NO_ARBITER, 70), WAIT(60), ALL_LOSE_POWER(FOR_GOOD, 10), WAIT(600) } },
+	{ "a_record_puts_the_marks_in_doubt", SLOTS, 4, .step = {
+		GETS(NOBODY, NO_ARBITER, 130), WAIT(60), GETS(PRIMARY, NO_POWER, 80), WAIT(60),
+		GETS(STANDBY, LAGGING, 5), WAIT(3), GETS(STANDBY, NO_POWER, 10), GETS(ONE_STANDBY, NO_POWER, 200),
+		WAIT(250) } },
+	{ "an_absent_primary_may_be_replaced", SLOTS, 4, .step = {
+		GETS(PRIMARY, NO_POWER, 30), WAIT(1), GETS(STANDBY, LAGGING, 60), UNTIL(has_a_primary),
+		GETS(STANDBY, NO_POWER, 60), GETS(ONE_STANDBY, NO_POWER, 200), WAIT(250) } },
+	{ "an_unseen_primary_outdates", SLOTS, 2, .step = {
 		GETS(STANDBY, CUT_OFF, 300), WAIT(60), GETS(PRIMARY, NO_PACEMAKER, 30), WAIT(100),
 		GETS(PRIMARY, LAGGING, 5), WAIT(3), GETS(PRIMARY, NO_POWER, 10),
 		GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(500) } },
@@ -151,7 +160,7 @@ const struct data_story data_stories[] = {
 		GETS(PRIMARY, NO_POWER, 200), WAIT(25), GETS(STANDBY, NO_POWER, 30), WAIT(200) } },
 	{ "a_short_run_leaves_a_node_cold", SLOTS, 2, .step = {
 		STANDBY_IS_AWAY(40), UNTIL(all_have_started), WAIT(0.6), GETS(STANDBY, NO_PACEMAKER, 3), WAIT(0.2),
-		GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(150) } },
+		GETS(STANDBY, LATE, 12), GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), WAIT(150) } },
 	{ "the_primary_needs_no_last_vote", SLOTS, 2, .step = {
 		ALL_LOSE_POWER(100, 10), WAIT(90), UNTIL(ring_is_whole), WAIT(0.4), GETS(PRIMARY, NO_POWER, 40),
 		GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(300) } },
@@ -164,7 +173,6 @@ const struct data_story data_stories[] = {
 	{ "a_visit_does_not_count", SLOTS, 2, .step = {
 		GETS(PRIMARY, NO_POWER, 90), WAIT(50), GETS(STANDBY, NO_CLUSTER, 20), GETS(STANDBY, LATE, 100),
 		GETS(PRIMARY, LATE, 200), WAIT(130), GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), WAIT(300) } },
-	SEED(a_waiting_ring_is_not_ahead, 32000006),
 	{ "a_waiting_ring_is_not_ahead", SLOTS, 2, .step = {
 		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 60), WAIT(50), GETS(PRIMARY, NO_POWER, 200),
 		WAIT(220) } },

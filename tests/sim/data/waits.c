@@ -14,7 +14,8 @@ enum {
 	LONG_WAIT_MS = 490000, /* the same after five minutes */
 	JOINING_MS = 30000,
 	LEASE_MS = 60000,
-	HELLO_MS = 800, /* for the removal of a record, and the hello that tells of it */
+	TOGETHER_MS = 4000, /* two nodes that lose power within this time fail together */
+	HELLO_MS = 800,	    /* for the removal of a record, and the hello that tells of it */
 };
 
 static uint32_t powered(const struct data *d)
@@ -73,6 +74,7 @@ static void follow_primary(struct data *d, uint32_t primary)
 			r->has_lost = has_quorum_without(d, i) ||
 				      (r->has_lost && p->view.members != machines_ring(d, i));
 			r->was_primary = true;
+			r->peer_is_stale = false;
 			r->now = !r->has_lost;
 			continue;
 		}
@@ -81,6 +83,7 @@ static void follow_primary(struct data *d, uint32_t primary)
 		else if ((p->view.members & bit_of(i)) == 0)
 			r->now = false;
 		r->was_primary = r->after_boot = false;
+		r->peer_is_stale = (d->commits.stale & bit_of(primary)) != 0;
 		/* The arbiter must know of such a standby, and of its primary. */
 		is_known = track(d, &r->reach_ms,
 				 machines_use_arbiter(d, i) &&
@@ -116,15 +119,12 @@ static void follow_last(struct data *d, uint32_t i)
 		r->after_boot = true;
 }
 
-/* Then no slot shows whether the other members go on. */
-static bool stops_unheard(const struct data *d, uint32_t i)
+/* Then no slot shows whether another member is promoted. */
+static bool steps_back_unheard(const struct data *d, uint32_t i)
 {
 	const struct machine *m = &d->machine[i];
-	uint32_t others = m->view.members & ~bit_of(i);
-	bool has_stopped = m->pacemaker < PACEMAKER_STARTED &&
-			   (others & machines_with(d, PACEMAKER_STARTED)) != 0;
 
-	if (others == 0 || (m->pacemaker != PACEMAKER_STOPPING && !has_stopped))
+	if (m->others_running == 0 || m->role == ROLE_PRIMARY)
 		return false;
 	for (EACH_NODE(k, d))
 		if ((m->view.members & bit_of(k)) != 0 &&
@@ -140,13 +140,16 @@ static void follow_node(struct data *d, uint32_t i)
 	bool is_blind = !m->view.quorate &&
 			!(r->was_primary && d->fences_first && r->quiet_ms <= m->role_ms);
 
-	if (!m->view.corosync && host_has_qnetd)
+	/* Its peer can then be promoted unseen. */
+	if (host_has_qnetd &&
+	    (!m->view.corosync || (!m->view.quorate && m->pacemaker != PACEMAKER_JOINED)))
 		r->was_primary = false;
 	if (host_has_qnetd && m->quorum == bit_of(i) && machines_reach_arbiter(d, i))
 		r->holds_ms = d->now_ms + LEASE_MS;
 	if (host_has_qnetd)
 		follow_last(d, i);
-	else if (track(d, &r->last_ms, m->role == ROLE_PRIMARY && machines_use_arbiter(d, i)) >=
+	else if (track(d, &r->last_ms,
+		       m->role == ROLE_PRIMARY && machines_use_arbiter(d, i) && m->view.has_vote) >=
 		 SETTLED_MS)
 		r->after_boot = true;
 	/* The last primary has waited five minutes for its member, and then fenced it. */
@@ -156,11 +159,12 @@ static void follow_node(struct data *d, uint32_t i)
 		r->now = true;
 	if (m->pacemaker != PACEMAKER_JOINED)
 		r->now = false;
-	if (m->pacemaker == PACEMAKER_STOPPING)
+	if (m->pacemaker == PACEMAKER_STOPPING ||
+	    track(d, &r->away_ms, !m->on && d->machine[d->last_primary].on) > TOGETHER_MS)
 		r->after_wait = false;
 	if (track(d, &r->blind_ms, is_blind) > BLIND_MS && host_has_qnetd)
 		r->now = false;
-	if (!host_has_qnetd && stops_unheard(d, i))
+	if (!host_has_qnetd && steps_back_unheard(d, i))
 		r->after_boot = false;
 	/* during-a-decision: the previous release has left no heir. */
 	if (r->was_previous && !m->view.is_previous && !m->view.quorate)
@@ -170,6 +174,15 @@ static void follow_node(struct data *d, uint32_t i)
 		r->was_primary = false;
 	if (has_quorum_without(d, i) || is_in_contest(d, i))
 		r->now = r->after_boot = r->after_wait = false;
+}
+
+/* A record that cannot be removed would let both nodes start alone. */
+static void blame_wait(struct data *d, uint32_t i, const char *why)
+{
+	if (d->right[i].peer_is_stale)
+		d->known_fault = "a standby waits: the disk of its primary was read-only";
+	else
+		data_blame(d, "a node waits needlessly: node %u %s", i + 1, why);
 }
 
 static void judge_node(struct data *d, uint32_t i)
@@ -193,10 +206,9 @@ static void judge_node(struct data *d, uint32_t i)
 	if (track(d, &r->ready_ms,
 		  is_able && has_right && (partition & ~machines_with(d, PACEMAKER_HELD)) == 0) >
 	    PATIENCE_MS)
-		data_blame(d, "a node waits needlessly: node %u has the newest data", i + 1);
+		blame_wait(d, i, "has the newest data");
 	if (track(d, &r->able_ms, is_able && (has_right || may_wait)) > LONG_WAIT_MS)
-		data_blame(d, "a node waits needlessly: node %u has waited for five minutes",
-			   i + 1);
+		blame_wait(d, i, "has waited for five minutes");
 	if (track(d, &r->behind_ms,
 		  m->pacemaker == PACEMAKER_HELD && m->view.quorate && m->view.daemon &&
 			  (partition & machines_with(d, PACEMAKER_STARTED)) != 0) > JOINING_MS)

@@ -152,6 +152,7 @@ struct host_view host_view(uint32_t i)
 	v->corosync = n->vq.up;
 	v->daemon = n->proc[PROC_SUPERVISOR].alive;
 	v->is_previous = is_previous(n->release);
+	v->has_vote = n->vq.up && n->vq.cast;
 	v->has_started = runs_today(n) ? had_started || has_had_a_round(i)
 				       : v->daemon && v->is_previous;
 	return *v;
