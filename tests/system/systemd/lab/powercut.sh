@@ -39,14 +39,6 @@ add_follower() {
 		systemctl enable follower'
 }
 
-# Pacemaker does not start while /lab/late exists.
-add_delay() {
-	on "$1" sh -ec "
-		mkdir -p /etc/systemd/system/pacemaker.service.d
-		printf '%s\n' [Service] \"ExecStartPre=/bin/sh -c 'while [ -e /lab/late ]; do sleep 1; done'\" \
-			>/etc/systemd/system/pacemaker.service.d/late.conf"
-}
-
 start_at_boot() {
 	step "a unit follows Pacemaker at boot" both add_follower
 	step "the cluster starts at boot" both on systemctl enable corosync corosync-qdevice pacemaker

@@ -31,6 +31,13 @@ stops_unheard() {
 	step "the mark is gone" within 10 not has_mark "$1"
 }
 
+add_delay() {
+	on "$1" sh -ec "
+		mkdir -p /etc/systemd/system/pacemaker.service.d
+		printf '%s\n' [Service] \"ExecStartPre=/bin/sh -c 'while [ -e /lab/late ]; do sleep 1; done'\" \
+			>/etc/systemd/system/pacemaker.service.d/late.conf"
+}
+
 make_database witness:arbiter.example.org
 start_at_boot
 step "the start of Pacemaker can be delayed" both add_delay
