@@ -8,14 +8,18 @@ enum {
 	HOLD_READ_MS = 5000,	 /* for a member's write in a new ring, and this node's read */
 };
 
-struct hold hold_begin(uint64_t now_ms)
+struct hold hold_begin(uint64_t now_ms, uint32_t awaited, bool qarbd_is_off)
 {
-	return (struct hold){ .answered_ms = now_ms, .since_ms = now_ms };
+	/* Another Pacemaker may start now, and would fence a member that is HOLD_SILENCE_MS late.
+	 */
+	uint64_t silent_ms = qarbd_is_off ? now_ms : now_ms + HOLD_SILENCE_MS;
+
+	return (struct hold){ .silent_ms = silent_ms, .since_ms = now_ms, .awaited = awaited };
 }
 
 static bool is_long_silent(const struct hold *h, const struct hold_facts *f)
 {
-	return f->now_ms >= h->answered_ms + HOLD_SILENCE_MS;
+	return f->now_ms >= h->silent_ms;
 }
 
 bool hold_is_ready(const struct hold *h, const struct hold_facts *f)
@@ -96,8 +100,7 @@ static enum hold_reason hold_with_quorum(const struct hold *h, const struct hold
 	return is_outdated ? HOLD_NEWER : HOLD_MEMBERS;
 }
 
-/* Only qarbd can tell that a node may start without the others. One that has never answered may
- * have no configuration. */
+/* Only qarbd can tell that a node may start without the others. */
 static enum hold_reason hold_without_qarbd(const struct hold *h, const struct hold_facts *f)
 {
 	if (!is_long_silent(h, f))
@@ -113,7 +116,7 @@ enum hold_reason hold_look(struct hold *h, const struct hold_facts *f)
 
 	if (s == nullptr)
 		return hold_without_qarbd(h, f);
-	h->answered_ms = f->now_ms;
+	h->silent_ms = f->now_ms + HOLD_SILENCE_MS;
 	h->awaited = s->policy.cold_start != COLD_START_ANY ? f->node_count : 0;
 	if ((!s->quorate || !ring_same(&h->ring, &s->view.ring)) &&
 	    RULE(the_hold_counts_from_quorum))

@@ -29,8 +29,8 @@ struct hold_facts {
 };
 
 struct hold {
-	uint64_t answered_ms; /* the last status of qarbd, or the start */
-	uint64_t since_ms;    /* since when this node has quorum in `ring` */
+	uint64_t silent_ms; /* from then on, a qarbd that does not answer is not restarting */
+	uint64_t since_ms;  /* since when this node has quorum in `ring` */
 	struct ring_id ring;
 	uint64_t incarnation; /* of that qarbd */
 	uint32_t awaited;     /* without qarbd, so many nodes must be held */
@@ -38,7 +38,8 @@ struct hold {
 
 /* Whether the others may count this node as held. It must be able to start with them. */
 bool hold_is_ready(const struct hold *h, const struct hold_facts *f);
-struct hold hold_begin(uint64_t now_ms);
+/* in: awaited, as the configuration gives it; qarbd_is_off, it has failed or was not started. */
+struct hold hold_begin(uint64_t now_ms, uint32_t awaited, bool qarbd_is_off);
 enum hold_reason hold_look(struct hold *h, const struct hold_facts *f);
 
 #endif

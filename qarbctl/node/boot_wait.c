@@ -13,6 +13,7 @@
 
 #include "cib/fencing/fences_first.h"
 #include "cib/xml.h"
+#include "qarbctl/node/conf.h"
 #include "qarbctl/node/unit.h"
 #include "rules/hold.h"
 #include "sys/clock.h"
@@ -66,10 +67,36 @@ static bool property_is(const char *unit, const char *name, const char *value)
 static bool boot_wait_applies(void)
 {
 	return fences_first_decide(FENCES_FIRST_SAVED).has_roles &&
-	       !property_is("qarbd", "ActiveState", "inactive") &&
-	       !property_is("qarbd", "ActiveState", "failed") &&
 	       !property_is("qarb-wait", "LoadState", "masked") &&
 	       access(BOOT_WAIT_SERVICES_LEFT, F_OK) != 0;
+}
+
+static bool qarbd_is_off(void)
+{
+	return property_is("qarbd", "ActiveState", "inactive") ||
+	       property_is("qarbd", "ActiveState", "failed");
+}
+
+/* The file may be one that qarbd refuses, so this reads only the keys that it needs.
+ * returns: the number of nodes, or 0 unless qarb is the quorum device and cold_start applies. */
+static uint32_t awaited_by_configuration(void)
+{
+	static struct config_problems ignored;
+	static struct config c;
+	static struct conf f;
+	char *text = node_load_conf(CTL_CONFIG);
+
+	conf_begin(&f, text != nullptr ? text : "");
+	free(text);
+	(void)config_totem(&f.items, &c, &ignored);
+	if (conf_has(&f, QARB "cold_start", "any"))
+		return 0;
+	/* The default is any with a disk or a witness, and last with a qnetd. */
+	if (conf_has_slots(&f))
+		return config_find(&f.items, QARB "cold_start") != nullptr ? c.nodes.count : 0;
+	if (!config_suits_qdevice(&f.items) || c.nodes.count > QNETD_NODES_MAX)
+		return 0;
+	return unit_ask_standin() != UNIT_NO ? c.nodes.count : 0;
 }
 
 /* The membership ends with this process. returns: its handle, or 0. */
@@ -161,14 +188,20 @@ static void end_at_stop(int)
 	_exit(0);
 }
 
+static const char *way_out(enum hold_reason reason)
+{
+	if (reason == HOLD_QUORUM || reason == HOLD_MISSING)
+		return ". If the missing nodes are off and stay off, "
+		       "'qarbctl alone --others-are-off' ends the wait";
+	if (reason == HOLD_SILENT)
+		return ". If qarbd cannot be started, 'rm " BOOT_WAIT_REASON "' ends the wait, "
+		       "and gives up the commits that only another node has";
+	return "";
+}
+
 static bool announce(enum hold_reason reason)
 {
-	static const char way_out[] = ". If the missing nodes are off and stay off, "
-				      "'qarbctl alone --others-are-off' ends the wait";
-	bool lacks_nodes = reason == HOLD_QUORUM || reason == HOLD_MISSING;
-
-	(void)printf("%s: see 'qarbctl health'%s\n", boot_wait_sentences[reason],
-		     lacks_nodes ? way_out : "");
+	(void)printf("%s: see 'qarbctl health'%s\n", boot_wait_sentences[reason], way_out(reason));
 	(void)fflush(stdout);
 	(void)mkdir(BOOT_WAIT_DIR, 0755);
 	return local_write(BOOT_WAIT_REASON, text_make("%s\n", boot_wait_sentences[reason]), 0644);
@@ -176,12 +209,20 @@ static bool announce(enum hold_reason reason)
 
 bool boot_wait_run(void)
 {
-	struct hold hold = hold_begin(clock_now_ms());
 	enum hold_reason reason, announced = HOLD_NONE;
 	cpg_handle_t groups = 0;
+	struct hold hold;
+	uint32_t awaited;
+	bool is_off;
 
 	if (!boot_wait_applies())
 		return boot_wait_end();
+	awaited = awaited_by_configuration();
+	is_off = qarbd_is_off();
+	/* With a file that qarbd refuses, the stand-in may have become corosync-qdevice. */
+	if (is_off && (awaited == 0 || unit_runs(UNIT_ORIGINAL)))
+		return boot_wait_end();
+	hold = hold_begin(clock_now_ms(), awaited, is_off);
 	(void)signal(SIGTERM, end_at_stop);
 	while ((reason = boot_wait_look(&hold, &groups)) != HOLD_NONE) {
 		/* If the file goes, an administrator has ended the hold. */

@@ -12,6 +12,7 @@
 #include "cib/xml.h"
 #include "qarbctl/node/node.h"
 #include "qarbctl/node/boot_wait.h"
+#include "qarbctl/node/unit.h"
 
 #define CIB(properties, resources)                                                                 \
 	"<cib><configuration><crm_config><cluster_property_set id='p'>" properties                 \
@@ -21,13 +22,20 @@
 	"<clone id='c'><meta_attributes id='m'><nvpair id='n' name='promotable' "                  \
 	"value='" promotable "'/></meta_attributes></clone>"
 #define GROUP(name) { sizeof(name) - 1, name }
+#define NODE(id) "node {\nnodeid: " #id "\nring0_addr: 192.0.2." #id "\n}\n"
+#define PAIR NODE(1) NODE(2)
+#define CONF(nodes, quorum) "nodelist {\n" nodes "}\nquorum {\n" quorum "}\n"
+#define QNETD(keys) "device {\nmodel: net\nnet {\nhost: q\n}\nqarb {\n" keys "}\n}\n"
+#define WITNESS(keys) "device {\nmodel: qarb\nqarb {\nwitness: w\n" keys "}\n}\n"
 
 enum { NEVER = 100000 };
 
 /* This is node 2 of a pair. Times are in seconds since the start of the hold. */
 static const struct boot {
-	const char *cib; /* nullptr: it has a promotable clone */
-	bool no_qarbd, masked;
+	const char *cib;   /* nullptr: it has a promotable clone */
+	const char *conf;  /* nullptr: a pair with a qnetd */
+	const char *qarbd; /* the state of its unit, if it never answers */
+	bool masked, no_standin, qdevice_runs;
 	uint32_t quorum_s, ended_s, silent_s, corosync_restarts_s;
 	struct cpg_name group; /* node 1 is in it. Empty: that of the held nodes */
 	uint32_t group_s;
@@ -45,6 +53,9 @@ uint64_t __wrap_clock_now_ms(void);
 void __wrap_clock_sleep_ms(uint64_t ms);
 xmlNode *__wrap_cibxml_read(const char *path);
 const struct ipc_status *__wrap_local_ask_qarbd(void);
+char *__wrap_node_load_conf(const char *path);
+enum unit_answer __wrap_unit_ask_standin(void);
+bool __wrap_unit_runs(const char *name);
 bool __wrap_local_run(const char *const argv[], bool report);
 bool __wrap_local_write(const char *path, const char *text, unsigned int mode);
 bool __wrap_node_mark(const char *path, bool present);
@@ -89,13 +100,28 @@ const struct ipc_status *__wrap_local_ask_qarbd(void)
 	s.arb.quorate = boot->quorum_s == 0 || has_passed(boot->quorum_s);
 	s.arb.view.members = (struct members){ 2, { 1, 2 } };
 	s.arb.disk[0].peer[0] = (struct peer_status){ .node_id = 1, .ring.seq = 4 };
-	return has_passed(boot->silent_s) ? nullptr : &s;
+	return boot->qarbd != nullptr || has_passed(boot->silent_s) ? nullptr : &s;
+}
+
+char *__wrap_node_load_conf(const char *)
+{
+	return strdup(boot->conf != nullptr ? boot->conf : CONF(PAIR, QNETD("")));
+}
+
+enum unit_answer __wrap_unit_ask_standin(void)
+{
+	return boot->no_standin ? UNIT_NO : UNIT_YES;
+}
+
+bool __wrap_unit_runs(const char *name)
+{
+	return boot->qdevice_runs && strcmp(name, UNIT_ORIGINAL) == 0;
 }
 
 static const char *property(const char *unit, const char *name)
 {
 	if (strcmp(unit, "qarbd") == 0)
-		return boot->no_qarbd ? "inactive" : "active";
+		return boot->qarbd != nullptr ? boot->qarbd : "active";
 	if (strcmp(unit, "qarb-wait") == 0)
 		return boot->masked ? "masked" : "loaded";
 	if (strcmp(unit, "corosync") == 0)
@@ -206,8 +232,43 @@ static void other_clusters_are_not_held(void **)
 		{ .quorum_s = NEVER,
 		  .cib = CIB("<nvpair id='q' name='no-quorum-policy' value='ignore'/>",
 			     CLONE("true")) },
-		{ .quorum_s = NEVER, .no_qarbd = true },
 		{ .quorum_s = NEVER, .masked = true },
+		{ .qarbd = "failed", .masked = true },
+		{ .qarbd = "inactive", .conf = "" },
+		{ .qarbd = "inactive", .conf = CONF(PAIR, "two_node: 1\n") },
+		{ .qarbd = "inactive", .no_standin = true },
+		{ .qarbd = "inactive", .qdevice_runs = true },
+		{ .qarbd = "inactive", .conf = CONF(PAIR NODE(3), QNETD("")) },
+		{ .qarbd = "failed", .conf = CONF(PAIR, QNETD("cold_start: any\n")) },
+		{ .qarbd = "failed", .conf = CONF(PAIR, WITNESS("cold_start: any\n")) },
+		{ .qarbd = "failed", .conf = CONF(PAIR, WITNESS("")) },
+	};
+
+	play(cases, ARRAY_SIZE(cases));
+}
+
+/* The mock lists only one node in a group. */
+static void without_qarbd_the_configuration_decides(void **)
+{
+	static const struct boot cases[] = {
+		{ .qarbd = "failed", .ended_s = 900, .start_s = 900 },
+		{ .qarbd = "inactive", .ended_s = 900, .start_s = 900 },
+		{ .qarbd = "activating", .ended_s = 900, .start_s = 900 },
+		{ .qarbd = "failed", .group = GROUP("crmd"), .start_s = 0 },
+		{ .qarbd = "failed", .group = GROUP("crmd"), .group_s = 45, .start_s = 45 },
+		{ .qarbd = "failed",
+		  .conf = CONF(NODE(1), WITNESS("cold_start: last\n")),
+		  .start_s = 0 },
+		{ .qarbd = "failed",
+		  .conf = CONF(PAIR NODE(3), WITNESS("cold_start: last\n")),
+		  .no_standin = true,
+		  .ended_s = 900,
+		  .start_s = 900 },
+		{ .qarbd = "activating",
+		  .conf = CONF(PAIR, WITNESS("cold_start: lats\n")),
+		  .ended_s = 900,
+		  .start_s = 900 },
+		{ .qarbd = "activating", .no_standin = true, .start_s = 30 },
 	};
 
 	play(cases, ARRAY_SIZE(cases));
@@ -332,6 +393,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(other_clusters_are_not_held),
+		cmocka_unit_test(without_qarbd_the_configuration_decides),
 		cmocka_unit_test(there_is_no_wait_once_a_pacemaker_may_have_left_services),
 		cmocka_unit_test(the_orderly_end_of_a_long_run_brings_the_wait_back),
 		cmocka_unit_test(no_time_ends_the_wait_for_quorum),

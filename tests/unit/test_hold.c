@@ -25,7 +25,7 @@ static int begin(void **)
 	status.disk[0].peer[0] = (struct peer_status){ .node_id = 1, .ring = status.view.ring };
 	assert_true(members_add(&status.view.members, 1) && members_add(&status.view.members, 2));
 	facts = (struct hold_facts){ .status = &status, .node_count = 3 };
-	hold = hold_begin(0);
+	hold = hold_begin(0, 3, false);
 	return 0;
 }
 
@@ -165,11 +165,24 @@ static void without_qarbd_only_the_other_nodes_end_it(void **)
 	assert_int_equal(after(0), HOLD_NONE);
 }
 
-static void it_ends_if_qarbd_never_answers(void **)
+static void a_qarbd_that_never_answers_frees_no_node(void **)
 {
 	facts.status = nullptr;
 	assert_int_equal(after(29999), HOLD_QUORUM);
-	assert_int_equal(after(1), HOLD_NONE);
+	assert_int_equal(after(HOUR_MS), HOLD_SILENT);
+}
+
+static void a_qarbd_that_is_off_is_not_awaited(void **)
+{
+	hold = hold_begin(0, 3, true);
+	facts.status = nullptr;
+	assert_true(hold_is_ready(&hold, &facts));
+	assert_int_equal(after(0), HOLD_SILENT);
+	/* Once it is started, its rules apply. */
+	facts.status = &status;
+	assert_int_equal(after(1), HOLD_MEMBERS);
+	facts.status = nullptr;
+	assert_int_equal(after(1), HOLD_QUORUM);
 }
 
 static void with_cold_start_any_it_ends_with_qarbd(void **)
@@ -195,7 +208,8 @@ int main(void)
 		cmocka_unit_test_setup(a_barred_ring_is_held_even_with_a_vote, begin),
 		cmocka_unit_test_setup(a_new_qarbd_gets_five_minutes, begin),
 		cmocka_unit_test_setup(without_qarbd_only_the_other_nodes_end_it, begin),
-		cmocka_unit_test_setup(it_ends_if_qarbd_never_answers, begin),
+		cmocka_unit_test_setup(a_qarbd_that_never_answers_frees_no_node, begin),
+		cmocka_unit_test_setup(a_qarbd_that_is_off_is_not_awaited, begin),
 		cmocka_unit_test_setup(with_cold_start_any_it_ends_with_qarbd, begin),
 	};
 

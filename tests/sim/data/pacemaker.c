@@ -111,7 +111,7 @@ static void run_state(struct data *d, uint32_t i)
 	bool is_due = d->now_ms >= m->due_ms;
 
 	if (m->pacemaker == PACEMAKER_LATE && (is_due || d->calm) && !has(d, i, LATE)) {
-		m->hold = hold_begin(d->now_ms);
+		m->hold = hold_begin(d->now_ms, d->nodes, false);
 		pacemaker_enter(d, i, PACEMAKER_HELD, 0);
 	} else if (m->pacemaker == PACEMAKER_HELD && !is_held(d, i)) {
 		m->has_met = 0;
