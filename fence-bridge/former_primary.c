@@ -14,13 +14,12 @@
 #define PAF_AGENT "pgsqlms"
 
 enum {
-	LOWER_DELAY_MS = 2000,
 	LOWER_WAIT_MS = 2000, /* qarbd gives the bridge up after EVICTWIRE_LOST_MS */
 	/* A missing successor has raised its own admin_epoch, by 1 for each failover. */
 	WENT_ON_EPOCHS = 100,
 };
 
-static guint lower_timer;
+static guint lower_source;
 static unseen_logger *lower_log;
 
 static bool is_down(const xmlNode *state)
@@ -169,14 +168,15 @@ static bool all_have_joined(const xmlNode *cib)
 	return cibxml_child(nodes, "node") != nullptr;
 }
 
-/* After a failure, the next change of the CIB starts the timer again. */
-static gboolean on_timer(gpointer)
+/* The main loop is idle, so the copy has all changes that have arrived, also the last one from
+ * here. After a failure, the next change of the CIB brings another attempt. */
+static gboolean on_idle(gpointer)
 {
 	const xmlNode *cib = cib_link_copy();
 	const struct old_score p = former_primary_find(cib, has_gone_on());
 	const char *name = cibxml_attribute(p.score, "name");
 
-	lower_timer = 0;
+	lower_source = 0;
 	if (p.node == nullptr)
 		return G_SOURCE_REMOVE;
 	if (lower(cib, &p))
@@ -194,6 +194,7 @@ void former_primary_follow(const xmlNode *cib, unseen_logger *log)
 	lower_log = log;
 	if (has_gone_on() && all_have_joined(cib))
 		(void)unlink(WENT_ON_PATH);
-	if (lower_timer == 0 && former_primary_find(cib, has_gone_on()).node != nullptr)
-		lower_timer = g_timeout_add(LOWER_DELAY_MS, on_timer, nullptr);
+	/* Clients are about to commit, and a power cut must not find the old score then. */
+	if (lower_source == 0 && former_primary_find(cib, has_gone_on()).node != nullptr)
+		lower_source = g_idle_add(on_idle, nullptr);
 }

@@ -22,8 +22,7 @@ struct old_score {
  * have been a primary, whatever this CIB says. */
 struct old_score former_primary_find(const xmlNode *cib, bool went_on);
 
-/* Call it after each change of the CIB. It lowers such a score a moment later, from the main loop.
- */
+/* Call it after each change of the CIB. It lowers such a score when the main loop is idle. */
 void former_primary_follow(const xmlNode *cib, unseen_logger *log);
 
 #endif

@@ -98,7 +98,7 @@ static void nothing_is_written_without_quorum(void **)
 }
 
 static xmlNode *live_cib;
-static GSourceFunc timer;
+static GSourceFunc when_idle;
 static char update[512];
 static int exit_code;
 static bool went_on;
@@ -106,7 +106,7 @@ static bool went_on;
 int __wrap_access(const char *path, int mode);
 int __wrap_unlink(const char *path);
 const xmlNode *__wrap_cib_link_copy(void);
-guint __wrap_g_timeout_add(guint ms, GSourceFunc function, gpointer user);
+guint __wrap_g_idle_add(GSourceFunc function, gpointer user);
 int __wrap_cibprograms_try(const struct cibprograms_call *call);
 
 int __wrap_access(const char *, int)
@@ -125,10 +125,11 @@ const xmlNode *__wrap_cib_link_copy(void)
 	return live_cib;
 }
 
-guint __wrap_g_timeout_add(guint, GSourceFunc function, gpointer)
+/* A timer would leave the old score while clients commit. */
+guint __wrap_g_idle_add(GSourceFunc function, gpointer)
 {
-	assert_null(timer);
-	timer = function;
+	assert_null(when_idle);
+	when_idle = function;
 	return 1;
 }
 
@@ -153,14 +154,14 @@ static void one_update_lowers_the_lasting_score_and_outranks_the_old_cib(void **
 	for (exit_code = 1; exit_code >= 0; exit_code--) {
 		former_primary_follow(live_cib, no_log);
 		former_primary_follow(live_cib, no_log);
-		assert_non_null(timer);
-		assert_int_equal(timer(nullptr), G_SOURCE_REMOVE);
+		assert_non_null(when_idle);
+		assert_int_equal(when_idle(nullptr), G_SOURCE_REMOVE);
 		assert_string_equal(update,
 				    "<cib admin_epoch=\"7\"><configuration><nodes><node id=\"1\">"
 				    "<instance_attributes id=\"nodes-1\">"
 				    "<nvpair id=\"a\" name=\"master-pg\" value=\"-1001\"/>"
 				    "</instance_attributes></node></nodes></configuration></cib>");
-		timer = nullptr;
+		when_idle = nullptr;
 		update[0] = 0;
 	}
 	cibxml_free(live_cib);
@@ -176,13 +177,13 @@ static void after_alone_the_cib_outranks_that_of_an_unknown_successor(void **)
 	edit(live_cib->doc, standby[0], standby[1]);
 	edit(live_cib->doc, standby[2], standby[3]);
 	former_primary_follow(live_cib, no_log);
-	assert_null(timer);
+	assert_null(when_idle);
 	went_on = true;
 	exit_code = 0;
 	former_primary_follow(live_cib, no_log);
-	assert_non_null(timer);
-	assert_int_equal(timer(nullptr), G_SOURCE_REMOVE);
-	timer = nullptr;
+	assert_non_null(when_idle);
+	assert_int_equal(when_idle(nullptr), G_SOURCE_REMOVE);
+	when_idle = nullptr;
 	assert_non_null(strstr(update, "admin_epoch=\"100\""));
 	assert_non_null(strstr(update, "value=\"-1001\""));
 	edit(live_cib->doc, joined[0], joined[1]);
