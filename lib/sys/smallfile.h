@@ -33,6 +33,8 @@ bool smallfile_replace_like(int dir, const char *name, const char *text, const s
 /* With slots: other nodes may have served on, and no arbiter could note that (core/grant/cold.c).
  */
 #define OLD_DATA_FILE "old-data"
+/* With slots: this node was the primary, even if it could not write that there. */
+#define WAS_PRIMARY_FILE "was-primary"
 /* `qarbctl alone` has given up the data of the missing nodes. The fence bridge removes it. */
 #define WENT_ON_PATH "/run/qarb-went-on"
 

@@ -49,7 +49,9 @@ void last_record_follow(struct shm *m, const char *dir)
 {
 	static struct record_file last_node = { .name = LAST_NODE_FILE, .text = "may start alone" };
 	static struct record_file outdated = { .name = OLD_DATA_FILE, .text = "may have old data" };
+	static struct record_file primary = { .name = WAS_PRIMARY_FILE, .text = "was promoted" };
 
 	follow(m, &m->last_node, dir, &last_node);
 	follow(m, &m->outdated, dir, &outdated);
+	follow(m, &m->was_primary, dir, &primary);
 }

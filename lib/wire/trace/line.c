@@ -123,6 +123,7 @@ static void walk_bridge(struct line_codec *l, struct bridge_facts *f)
 	f->has_roles = line_codec_option(l, " has_roles", f->has_roles);
 	f->recorded_last = line_codec_option(l, " recorded_last", f->recorded_last);
 	f->recorded_outdated = line_codec_option(l, " recorded_outdated", f->recorded_outdated);
+	f->recorded_primary = line_codec_option(l, " recorded_primary", f->recorded_primary);
 	f->others_run = line_codec_option(l, " others_run", f->others_run);
 }
 

@@ -71,6 +71,8 @@ static const char *find_excuse(const struct data *d, const struct batch *b, uint
 	if (l->was_cut_off && d->commits.cut_ms[i] >= b->begin_ms &&
 	    (host_has_qnetd || b->end_ms < b->begin_ms + DECISION_MS))
 		return "asynchronous: the standby was cut off from everything";
+	if (l->met && !b->is_shown && !host_has_qnetd && b->end_ms < b->promoted_ms + RECORDED_MS)
+		return "asynchronous: the primary has failed in the second of its promotion";
 	/* Without the arbiter, a node cannot tell whether the primary has outlasted it. */
 	if (l->has_waited && (host_has_qnetd ? l->met && !b->is_shown : l->met || !l->could_know))
 		return "newest-data: the primary or its Pacemaker has not returned in time";
@@ -181,7 +183,11 @@ static void watch_lack(struct data *d, struct batch *b, uint32_t i)
 			continue;
 		if (b->lack[k].has_run_on)
 			l->met = l->has_run_on = true;
-		l->has_waited |= b->lack[k].has_waited;
+		if (b->lack[k].has_waited) {
+			l->has_waited = true;
+			l->met |= b->lack[k].met;
+			l->could_know &= b->lack[k].could_know;
+		}
 	}
 	l->ran_apart |= runs && (m->has_met & b->holders) != 0 &&
 			(m->view.members & b->holders) == 0;
@@ -248,6 +254,7 @@ static void acknowledge(struct data *d, uint32_t primary)
 		.writer = primary,
 		.holders = bit_of(primary),
 		.beside = seems_beside(d, primary),
+		.promoted_ms = d->machine[primary].role_ms,
 		.begin_ms = d->now_ms,
 		.end_ms = d->now_ms,
 		.by_previous = d->machine[primary].view.is_previous,

@@ -90,7 +90,7 @@ struct batch {
 	uint32_t writer;
 	uint32_t holders;
 	uint32_t beside; /* the nodes whose Pacemaker ran in the writer's ring */
-	uint64_t begin_ms, end_ms;
+	uint64_t promoted_ms, begin_ms, end_ms;
 	bool by_previous;	 /* the writer had the previous release, which keeps no record */
 	bool is_shown;		 /* the writer could tell the others that it is the primary */
 	bool may_be_lost;	 /* a cost or a limit excuses it */

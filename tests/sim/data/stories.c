@@ -116,9 +116,6 @@ const struct data_story data_stories[] = {
 		ALL_LOSE_POWER(420, 10), WAIT(40), GETS(NOBODY, NO_ARBITER, 300), WAIT(400) } },
 	{ "a_node_without_pacemaker_is_cold", SLOTS, 2, .step = {
 		GETS(STANDBY, NO_PACEMAKER, 70), WAIT(50), ALL_LOSE_POWER(FOR_GOOD, 10), WAIT(500) } },
-	{ "a_primary_is_marked_across_boots", SLOTS, 2, .step = {
-		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 60), WAIT(50), GETS(PRIMARY, NO_POWER, 200),
-		WAIT(220) } },
 	{ "a_primary_outdates_a_cold_node", SLOTS, 2, .step = {
 		GETS(STANDBY, NO_PACEMAKER, 70), WAIT(50), ALL_LOSE_POWER(FOR_GOOD, 10), WAIT(500) } },
 	{ "an_outdated_node_is_marked_across_boots", SLOTS, 2, .step = {
@@ -144,7 +141,9 @@ const struct data_story data_stories[] = {
 		WAIT(250) } },
 	{ "an_absent_primary_may_be_replaced", SLOTS, 4, .step = {
 		GETS(PRIMARY, NO_POWER, 30), WAIT(1), GETS(STANDBY, LAGGING, 60), UNTIL(has_a_primary),
-		GETS(STANDBY, NO_POWER, 60), GETS(ONE_STANDBY, NO_POWER, 200), WAIT(250) } },
+		GETS(ONE_STANDBY, CUT_OFF, 10), WAIT(1.4), GETS(STANDBY, NO_POWER, 60), GETS(ONE_STANDBY, NO_POWER, 200), WAIT(250) } },
+	SEED(a_primary_records_its_role, 51010888),
+	SEED(an_unseen_mark_stays, 51010888),
 	{ "an_unseen_primary_outdates", SLOTS, 2, .step = {
 		GETS(STANDBY, CUT_OFF, 300), WAIT(60), GETS(PRIMARY, NO_PACEMAKER, 30), WAIT(100),
 		GETS(PRIMARY, LAGGING, 5), WAIT(3), GETS(PRIMARY, NO_POWER, 10),

@@ -11,7 +11,9 @@ const bool host_has_qnetd = false;
 static struct world world;
 static struct host_faults faults;
 static struct host_view views[NODES_MAX];
-static bool recorded_outdated[NODES_MAX];
+static struct {
+	bool outdated, primary;
+} recorded[NODES_MAX];
 
 void host_open(struct rng *r, uint32_t nodes, const struct release *previous, bool verbose)
 {
@@ -20,7 +22,7 @@ void host_open(struct rng *r, uint32_t nodes, const struct release *previous, bo
 
 	memset(w, 0, sizeof(*w));
 	memset(views, 0, sizeof(views));
-	memset(recorded_outdated, 0, sizeof(recorded_outdated));
+	memset(recorded, 0, sizeof(recorded));
 	faults = (struct host_faults){};
 	w->class = CLASS_STORY;
 	w->story = w->plain = w->has_data = true;
@@ -60,8 +62,11 @@ static void run_record(uint32_t i)
 {
 	const struct node *n = &world.node[i];
 
-	if (runs_today(n) && arb_outdated_record(n->decider.arb) != RECORD_AS_IT_IS)
-		recorded_outdated[i] = arb_outdated_record(n->decider.arb) == RECORD_WRITE;
+	if (!runs_today(n))
+		return;
+	recorded[i].outdated = record_holds(arb_outdated_record(n->decider.arb),
+					    recorded[i].outdated);
+	recorded[i].primary = record_holds(arb_primary_record(n->decider.arb), recorded[i].primary);
 }
 
 const char *host_run_until(uint64_t now_ms)
@@ -173,7 +178,8 @@ void host_report(uint32_t i, const struct bridge_facts *facts)
 	struct node *n = &world.node[i];
 	struct bridge_facts f = *facts;
 
-	f.recorded_outdated = recorded_outdated[i];
+	f.recorded_outdated = recorded[i].outdated;
+	f.recorded_primary = recorded[i].primary;
 	if (memcmp(&n->fence.bridge.facts, &f, offsetof(struct bridge_facts, node)) == 0)
 		return;
 	n->fence.bridge.facts = f;

@@ -113,6 +113,7 @@ static void post_bridge(struct world *w, struct node *n)
 	facts->unable = n->standby ? UNABLE_STANDBY : UNABLE_NO;
 	(void)draw_fences_first(w, n);
 	facts->maintenance = w->evict.maintenance;
+	facts->has_roles = w->evict.has_roles;
 	facts->count = w->nodes;
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		facts->node[i].node_id = w->node[i].id;

@@ -17,7 +17,8 @@ struct world;
 struct fencing {
 	struct rng rng;
 	bool maintenance, disabled; /* disabled: stonith-enabled is false */
-	uint32_t first_chance;	    /* of 10000, that a node finds that Pacemaker fences first */
+	bool has_roles;
+	uint32_t first_chance; /* of 10000, that a node finds that Pacemaker fences first */
 	struct rng first_rng;
 	uint64_t managed; /* Pacemaker loses all other nodes as soon as they are silent */
 	bool fabric;	  /* fencing succeeds but does not stop the node */
