@@ -6,7 +6,6 @@
  */
 #include "fence-bridge/lost_at_start.h"
 
-#include <corosync/cpg.h>
 #include <glib.h>
 #include <string.h>
 #include <syslog.h>
@@ -15,6 +14,7 @@
 #include <crm/common/ipc_controld.h>
 
 #include "base/mutant.h"
+#include "client/controllers.h"
 #include "client/peer.h"
 #include "fence-bridge/cib_link.h"
 
@@ -48,21 +48,15 @@ static bool is_unrecorded(uint32_t node_id)
  * out: self, the id of this node. */
 static struct members find_controllers(unsigned int *self)
 {
-	struct cpg_name group = { sizeof(CRM_SYSTEM_CRMD), CRM_SYSTEM_CRMD };
-	struct cpg_address list[CPG_MEMBERS_MAX];
 	struct members found = {};
 	cpg_callbacks_t callbacks = {};
-	int count = CPG_MEMBERS_MAX;
 	cpg_handle_t handle;
 
 	if (peer_name_check("cpg") != RC_OK || cpg_initialize(&handle, &callbacks) != CS_OK)
 		return found;
-	if (cpg_local_get(handle, self) != CS_OK ||
-	    cpg_membership_get(handle, &group, list, &count) != CS_OK)
-		count = 0;
+	if (cpg_local_get(handle, self) == CS_OK)
+		(void)controllers_find(handle, &found);
 	(void)cpg_finalize(handle);
-	for (int i = 0; i < count; i++)
-		(void)members_add(&found, list[i].nodeid);
 	return found;
 }
 

@@ -4,6 +4,7 @@
 #include <corosync/cpg.h>
 #include <string.h>
 
+#include "client/controllers.h"
 #include "client/peer.h"
 #include "qarbd/shared/log.h"
 #include "wire/codec.h"
@@ -300,19 +301,9 @@ void cpg_messages_close(void)
 	(void)cpg_finalize(cpg_messages_handle);
 }
 
-/* Pacemaker counts the final zero as part of its group's name. */
-bool cpg_messages_find_pacemaker(uint32_t own_node_id, bool *runs)
+bool cpg_messages_find_controllers(struct members *found)
 {
-	struct cpg_name group = { sizeof("crmd"), "crmd" };
-	struct cpg_address list[CPG_MEMBERS_MAX];
-	int count = CPG_MEMBERS_MAX;
-
-	if (cpg_membership_get(cpg_messages_handle, &group, list, &count) != CS_OK)
-		return false;
-	*runs = false;
-	for (int i = 0; i < count; i++)
-		*runs = *runs || list[i].nodeid != own_node_id;
-	return true;
+	return controllers_find(cpg_messages_handle, found);
 }
 
 int cpg_messages_fd(void)

@@ -180,16 +180,18 @@ uint64_t hellos_send_notice(struct exchange *x)
 uint64_t hellos_watch_pacemakers(struct exchange *x)
 {
 	uint64_t now_ms = clock_now_ms();
-	bool runs;
+	struct members found;
+	bool others_run;
 
 	if (!x->joined || !policy_has_slots(&x->config->policy))
 		return UINT64_MAX;
 	if (now_ms < x->look_due_ms)
 		return x->look_due_ms;
 	x->look_due_ms = now_ms + EXCHANGE_LOOK_MS;
-	if (!atomic_load(&x->m->lacks_roles) &&
-	    cpg_messages_find_pacemaker(x->config->own_node_id, &runs) &&
-	    atomic_exchange(&x->m->others_run, runs) != runs)
+	if (atomic_load(&x->m->lacks_roles) || !cpg_messages_find_controllers(&found))
+		return x->look_due_ms;
+	others_run = found.count > (members_contain(&found, x->config->own_node_id) ? 1U : 0U);
+	if (atomic_exchange(&x->m->others_run, others_run) != others_run)
 		shm_wake(x->m, PROC_DECIDER);
 	return x->look_due_ms;
 }

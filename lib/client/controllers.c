@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "client/controllers.h"
+
+bool controllers_find(cpg_handle_t handle, struct members *found)
+{
+	/* Pacemaker counts the final zero as part of the name. */
+	struct cpg_name group = { sizeof("crmd"), "crmd" };
+	struct cpg_address list[CPG_MEMBERS_MAX];
+	int count = CPG_MEMBERS_MAX;
+
+	*found = (struct members){};
+	if (cpg_membership_get(handle, &group, list, &count) != CS_OK)
+		return false;
+	for (int i = 0; i < count; i++)
+		(void)members_add(found, list[i].nodeid);
+	return true;
+}

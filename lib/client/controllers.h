@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Which members run Pacemaker, as the process group of its controllers shows. */
+#ifndef QARB_CLIENT_CONTROLLERS_H
+#define QARB_CLIENT_CONTROLLERS_H
+
+#include <corosync/cpg.h>
+
+#include "model/node.h"
+
+/* out: found, empty if corosync does not answer.  returns: whether it has answered. */
+bool controllers_find(cpg_handle_t handle, struct members *found);
+
+#endif
