@@ -5,6 +5,7 @@
 
 enum {
 	PAF_PRIMARY_SCORE = 1001,
+	PAF_DISCONNECTED_SCORE = -1000,
 	/* PAF's own scores end at -1000, so this one shows that the fence bridge has set it. No
 	 * ordinary preference outweighs it. */
 	FORMER_PRIMARY_SCORE = -1001,

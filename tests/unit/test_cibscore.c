@@ -44,10 +44,21 @@ static void the_scores_among_the_nodes_show_a_replaced_primary(void **)
 	assert_int_equal(cibscore_read_kept("/nonexistent").primaries.count, 0);
 }
 
+static void only_the_lowest_score_of_paf_shows_a_disconnected_node(void **)
+{
+	struct cibscore_kept kept;
+
+	write_conf(NODES(SCORE("-990"), SCORE("-1000")));
+	kept = cibscore_read_kept(conf);
+	assert_int_equal(kept.disconnected.count, 1);
+	assert_int_equal(kept.disconnected.node_id[0], 2);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_scores_among_the_nodes_show_a_replaced_primary),
+		cmocka_unit_test(only_the_lowest_score_of_paf_shows_a_disconnected_node),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

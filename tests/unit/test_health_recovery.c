@@ -70,6 +70,31 @@ static void with_permanent_scores_a_former_primary_is_prepared_first(void **)
 	free(l);
 }
 
+/* When a former primary starts without a repair, PAF overwrites the score that has marked it, and
+ * cannot stop it. Another start would get it fenced again. */
+static void a_fenced_node_that_did_not_replicate_is_prepared_first(void **)
+{
+	const struct members first = { .count = 1, .node_id = { 1 } };
+	const struct members second = { .count = 1, .node_id = { 2 } };
+	struct lab *l = cluster_new(pair);
+
+	l->node[1].up = false;
+	lab_run(l, 7000);
+	cluster_ring(l, 1);
+	lab_run(l, 8000);
+	cluster_ask(l, 0, 0);
+	cib_scores = (struct cibscore_kept){ .primaries = first, .disconnected = second };
+	shown.status.arb.policy.qnetd = true;
+	/* A standby has that score on patch day. */
+	assert_null(strstr(assert_first("node-absent", "")->advice, "primary"));
+	shown.status.arb.disk[0].peer[1].fenced = true;
+	assert_first("node-fenced", "if a primary was replaced, first prepare that node");
+	cib_scores = (struct cibscore_kept){ .primaries = first };
+	assert_null(strstr(assert_first("node-fenced", "")->advice, "primary"));
+	cib_scores = (struct cibscore_kept){};
+	free(l);
+}
+
 static void the_saved_cib_is_read_once_for_all_missing_nodes(void **)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 3, .arbiters = 1 });
@@ -197,6 +222,7 @@ int main(void)
 		cmocka_unit_test(with_quorum_ignored_no_winner_is_named),
 		cmocka_unit_test(with_quorum_ignored_the_network_comes_before_a_start),
 		cmocka_unit_test(with_permanent_scores_a_former_primary_is_prepared_first),
+		cmocka_unit_test(a_fenced_node_that_did_not_replicate_is_prepared_first),
 		cmocka_unit_test(the_saved_cib_is_read_once_for_all_missing_nodes),
 		cmocka_unit_test(each_start_of_a_node_has_the_words_for_a_former_primary),
 		cmocka_unit_test(a_fencing_that_blocks_the_recovery_comes_first),

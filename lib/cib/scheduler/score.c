@@ -66,6 +66,8 @@ static void cibscore_add_kept(struct cibscore_kept *kept, const xmlNode *node, c
 		(void)members_add(&kept->primaries, node_id);
 	else if (rival > 0 && (score == rival || score == FORMER_PRIMARY_SCORE))
 		(void)members_add(&kept->replaced, node_id);
+	else if (score == PAF_DISCONNECTED_SCORE)
+		(void)members_add(&kept->disconnected, node_id);
 }
 
 struct cibscore_kept cibscore_read_kept(const char *path)

@@ -9,7 +9,8 @@
 /* What the scores in the configuration show, where PAF keeps them. */
 struct cibscore_kept {
 	struct members primaries;
-	struct members replaced; /* these were primaries before another node */
+	struct members replaced;     /* these were primaries before another node */
+	struct members disconnected; /* the primary has found that these do not replicate */
 };
 
 /* Which copies of a promotable resource are good enough to take over. */
