@@ -192,18 +192,15 @@ static void print_costs(const struct job *job, const struct fences_first *fence)
 {
 	const struct policy *p = &job->after.config.policy;
 	bool has_weights = p->workload_auto && fence->known;
+	bool knows_last = gains_and_costs_knows_last(p, fence);
 
 	if (needs_state_of_a_machine(&job->after.config))
 		print_cost("witness-state",
 			   "a witness that has lost its state heals only with all nodes up");
-	if (gains_and_costs_knows_last(p, fence) && !policy_has_slots(p))
-		print_cost("newest-data",
-			   "if a node stays dead after a power cut of both, the other needs "
-			   "'qarbctl alone'. A witness or cold_start=any avoids that");
-	else if (gains_and_costs_knows_last(p, fence))
+	if (knows_last && policy_has_slots(p))
 		print_cost("newest-data",
 			   "a node that may have older data waits for the node that served");
-	else if (has_weights)
+	if (!knows_last && has_weights)
 		print_cost("newest-data",
 			   "after an outage of the arbiter, an idle node waits some seconds");
 	if (is_faster(job) && !p->end_consensus)
@@ -313,6 +310,11 @@ void gains_and_costs_print_advice(const struct job *job)
 	if (new->policy.cold_start == COLD_START_LAST && policy_has_slots(&new->policy))
 		(void)puts("note: with shared data, a wait at boot gains nothing. Run afterwards: "
 			   "qarbctl set cold_start=any");
+	fence = fences_first_decide(FENCES_FIRST_SAVED);
+	if (gains_and_costs_knows_last(&new->policy, &fence) && !policy_has_slots(&new->policy))
+		print_cost("newest-data",
+			   "if a node stays dead after a power cut of both, the other needs "
+			   "'qarbctl alone'.\n  A witness or cold_start=any avoids that");
 	if (shortens_sbd(job))
 		(void)puts("note: afterwards sbd can have a shorter watchdog timeout (sbd.md).");
 	if (gains_and_costs_sbd_covers(&new->policy)) {
@@ -320,7 +322,6 @@ void gains_and_costs_print_advice(const struct job *job)
 			   "(sbd.md).");
 		return;
 	}
-	fence = fences_first_decide(FENCES_FIRST_SAVED);
 	if (!fence.fences_first)
 		print_cost("without-fencing",
 			   text_make("in doubt a node stops or waits, because Pacemaker "
