@@ -67,9 +67,11 @@ done
 step "$dead boots" power_on "$dead"
 step "DRBD finds a split brain" within 200 console_has "$dead" 'Split-Brain detected'
 step "Pacemaker is idle" is_idle "$primary"
-# disconnect fails on a node that has already given up the connection.
-step "$dead gives up its copy" on "$dead" sh -c 'drbdadm disconnect r0; drbdadm connect --discard-my-data r0'
-step "$primary connects again" on "$primary" sh -c 'drbdadm disconnect r0; drbdadm connect r0'
+step "$dead no longer tries to connect" typed "$dead" '^drbdadm cstate '
+step "it gives up its copy" typed "$dead" 'discard-my-data'
+if on "$primary" drbdadm cstate r0 | grep -q StandAlone; then
+	step "$primary connects again" on "$primary" drbdadm connect r0
+fi
 step "both copies are current" within 200 is_synchronised "$primary"
 step "no number was lost" lost_nothing
 undisturbed
