@@ -71,7 +71,7 @@ static const char *find_excuse(const struct data *d, const struct batch *b, uint
 	if (l->was_cut_off && d->commits.cut_ms[i] >= b->begin_ms &&
 	    (host_has_qnetd || b->end_ms < b->begin_ms + DECISION_MS))
 		return "asynchronous: the standby was cut off from everything";
-	if (l->met && !b->is_shown && !host_has_qnetd && b->end_ms < b->promoted_ms + RECORDED_MS)
+	if (!b->is_shown && !host_has_qnetd && b->end_ms < b->promoted_ms + RECORDED_MS)
 		return "asynchronous: the primary has failed in the second of its promotion";
 	/* Without the arbiter, a node cannot tell whether the primary has outlasted it. */
 	if (l->has_waited && (host_has_qnetd ? l->met && !b->is_shown : l->met || !l->could_know))
@@ -134,7 +134,8 @@ static void excuse_failover(struct data *d, struct batch *b, uint32_t i)
 		b->known_fault = find_known_fault(d, i);
 }
 
-/* returns: the nodes whose Pacemaker runs, unless node i can know that it shuts down. */
+/* returns: the nodes whose Pacemaker runs or is about to, unless node i can know that it shuts
+ * down. */
 static uint32_t seem_to_go_on(const struct data *d, uint32_t i)
 {
 	uint32_t set = machines_with(d, PACEMAKER_STARTED);
@@ -146,6 +147,8 @@ static uint32_t seem_to_go_on(const struct data *d, uint32_t i)
 
 		if (m->pacemaker == PACEMAKER_STOPPING && d->now_ms >= since_ms + SHOWN_MS)
 			set &= ~bit_of(k);
+		if (m->pacemaker == PACEMAKER_HELD && m->view.quorate)
+			set |= bit_of(k);
 	}
 	return set;
 }

@@ -164,8 +164,10 @@ static void follow_node(struct data *d, uint32_t i)
 		r->after_wait = false;
 	if (track(d, &r->blind_ms, is_blind) > BLIND_MS && host_has_qnetd)
 		r->now = false;
-	if (!host_has_qnetd && steps_back_unheard(d, i))
+	if (!host_has_qnetd && steps_back_unheard(d, i)) {
 		r->after_boot = false;
+		r->after_wait &= r->now;
+	}
 	/* during-a-decision: the previous release has left no heir. */
 	if (r->was_previous && !m->view.is_previous && !m->view.quorate)
 		r->now = false;
