@@ -22,11 +22,25 @@ static bool is_long_silent(const struct hold *h, const struct hold_facts *f)
 	return f->now_ms >= h->silent_ms;
 }
 
+/* Three of four nodes have quorum before qarbd has judged their ring. */
+static bool vote_is_undecided(const struct hold_facts *f)
+{
+	const struct arb_status *s = f->status;
+
+	if (s->view.members.count >= f->node_count)
+		return false;
+	return s->publication.answer != ANSWER_YES ||
+	       !ring_same(&s->publication.ring, &s->view.ring);
+}
+
+/* Only this node may know that a missing one has newer data. */
 bool hold_is_ready(const struct hold *h, const struct hold_facts *f)
 {
 	if (f->status == nullptr)
 		return is_long_silent(h, f);
-	return f->status->quorate || !RULE(a_held_node_needs_quorum);
+	if (f->status->reason == REASON_COLD_START && RULE(a_node_in_doubt_is_not_ready))
+		return false;
+	return (f->status->quorate && !vote_is_undecided(f)) || !RULE(a_held_node_needs_quorum);
 }
 
 /* A slot from an earlier ring may be from before a boot. But in the first seconds of a ring, this
@@ -64,17 +78,6 @@ static bool members_are_held(const struct hold_facts *f)
 	return true;
 }
 
-/* Three of four nodes have quorum before qarbd has judged their ring. */
-static bool vote_is_undecided(const struct hold_facts *f)
-{
-	const struct arb_status *s = f->status;
-
-	if (s->view.members.count >= f->node_count)
-		return false;
-	return s->publication.answer != ANSWER_YES ||
-	       !ring_same(&s->publication.ring, &s->view.ring);
-}
-
 static enum hold_reason hold_with_quorum(const struct hold *h, const struct hold_facts *f)
 {
 	const struct arb_status *s = f->status;
@@ -93,7 +96,7 @@ static enum hold_reason hold_with_quorum(const struct hold *h, const struct hold
 		return HOLD_MISSING;
 	if (!is_outdated && f->now_ms >= h->since_ms + COLD_WAIT_MS && RULE(the_hold_ends))
 		return HOLD_NONE;
-	if (vote_is_undecided(f) && RULE(an_undecided_ring_is_held))
+	if (vote_is_undecided(f))
 		return HOLD_MISSING;
 	if (members_are_held(f) || !RULE(a_late_pacemaker_is_awaited))
 		return HOLD_NONE;

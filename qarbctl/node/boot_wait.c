@@ -39,6 +39,11 @@ enum {
 	BOOT_WAIT_JOINED_MS = 300000, /* a Pacemaker that has run for so long has joined */
 };
 
+struct groups {
+	cpg_handle_t handle; /* 0: there is no connection */
+	bool has_joined;     /* the group of the held nodes */
+};
+
 static const char *const boot_wait_sentences[] = {
 	[HOLD_QUORUM] = "Pacemaker starts when this node has quorum",
 	[HOLD_MISSING] = "Pacemaker waits for a missing node, which may have newer data",
@@ -99,25 +104,34 @@ static uint32_t awaited_by_configuration(void)
 	return unit_ask_standin() != UNIT_NO ? c.nodes.count : 0;
 }
 
-/* The membership ends with this process. returns: its handle, or 0. */
-static cpg_handle_t join_held_group(void)
+/* returns: a handle, or 0. */
+static cpg_handle_t connect_groups(void)
 {
 	static cpg_callbacks_t none;
-	static const struct cpg_name group = { sizeof(BOOT_WAIT_HELD_GROUP) - 1,
-					       BOOT_WAIT_HELD_GROUP };
 	cpg_handle_t handle = 0;
 
-	if (cpg_initialize(&handle, &none) == CS_OK && cpg_join(handle, &group) == CS_OK)
-		return handle;
-	(void)cpg_finalize(handle);
-	return 0;
+	return cpg_initialize(&handle, &none) == CS_OK ? handle : 0;
 }
 
-static void leave_held_group(cpg_handle_t *handle)
+static void disconnect_groups(cpg_handle_t *handle)
 {
 	if (*handle != 0)
 		(void)cpg_finalize(*handle);
 	*handle = 0;
+}
+
+/* The membership ends with the connection, and so with this process. */
+static void follow_readiness(struct groups *g, bool is_ready)
+{
+	static const struct cpg_name group = { sizeof(BOOT_WAIT_HELD_GROUP) - 1,
+					       BOOT_WAIT_HELD_GROUP };
+
+	if (g->has_joined && !is_ready)
+		disconnect_groups(&g->handle);
+	if (g->handle == 0)
+		*g = (struct groups){ .handle = connect_groups() };
+	if (is_ready && !g->has_joined)
+		g->has_joined = cpg_join(g->handle, &group) == CS_OK;
 }
 
 /* Pacemaker counts the final zero as part of a name. */
@@ -128,22 +142,19 @@ static bool group_is(const struct cpg_name *group, const char *name)
 	return length == strlen(name) && memcmp(group->value, name, length) == 0;
 }
 
-/* in and out: handle, 0 unless this process is in its group. If corosync does not answer, no other
- * node is known to be held or to run Pacemaker. */
+/* If corosync does not answer, no other node is known to be held or to run Pacemaker. */
 static void read_groups(cpg_handle_t *handle, struct hold_facts *f)
 {
 	struct cpg_iteration_description_t member;
 	cpg_iteration_handle_t all;
 
-	if (*handle == 0)
-		*handle = join_held_group();
 	switch (cpg_iteration_initialize(*handle, CPG_ITERATION_ALL, nullptr, &all)) {
 	case CS_OK:
 		break;
 	case CS_ERR_TRY_AGAIN:
 		return;
 	default:
-		leave_held_group(handle);
+		disconnect_groups(handle);
 		return;
 	}
 	while (cpg_iteration_next(all, &member) == CS_OK) {
@@ -155,7 +166,7 @@ static void read_groups(cpg_handle_t *handle, struct hold_facts *f)
 	(void)cpg_iteration_finalize(all);
 }
 
-static enum hold_reason boot_wait_look(struct hold *h, cpg_handle_t *groups)
+static enum hold_reason boot_wait_look(struct hold *h, struct groups *groups)
 {
 	const struct ipc_status *s = local_ask_qarbd();
 	struct hold_facts f = { .now_ms = clock_now_ms() };
@@ -164,10 +175,8 @@ static enum hold_reason boot_wait_look(struct hold *h, cpg_handle_t *groups)
 		f.status = &s->arb;
 		f.node_count = s->node_count;
 	}
-	if (hold_is_ready(h, &f))
-		read_groups(groups, &f);
-	else
-		leave_held_group(groups);
+	follow_readiness(groups, hold_is_ready(h, &f));
+	read_groups(&groups->handle, &f);
 	return hold_look(h, &f);
 }
 
@@ -210,7 +219,7 @@ static bool announce(enum hold_reason reason)
 bool boot_wait_run(void)
 {
 	enum hold_reason reason, announced = HOLD_NONE;
-	cpg_handle_t groups = 0;
+	struct groups groups = {};
 	struct hold hold;
 	uint32_t awaited;
 	bool is_off;

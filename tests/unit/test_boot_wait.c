@@ -36,6 +36,7 @@ static const struct boot {
 	const char *conf;  /* nullptr: a pair with a qnetd */
 	const char *qarbd; /* the state of its unit, if it never answers */
 	bool masked, no_standin, qdevice_runs;
+	bool lacks_vote; /* and a third node is missing */
 	uint32_t quorum_s, ended_s, silent_s, corosync_restarts_s;
 	struct cpg_name group; /* node 1 is in it. Empty: that of the held nodes */
 	uint32_t group_s;
@@ -94,8 +95,9 @@ xmlNode *__wrap_cibxml_read(const char *)
 
 const struct ipc_status *__wrap_local_ask_qarbd(void)
 {
-	static struct ipc_status s = { .node_count = 2, .arb.node_id = 2 };
+	static struct ipc_status s = { .arb.node_id = 2 };
 
+	s.node_count = boot->lacks_vote ? 3 : 2;
 	s.arb.policy.cold_start = COLD_START_LAST;
 	s.arb.quorate = boot->quorum_s == 0 || has_passed(boot->quorum_s);
 	s.arb.view.members = (struct members){ 2, { 1, 2 } };
@@ -353,6 +355,17 @@ static void the_group_is_joined_only_with_quorum(void **)
 	assert_int_equal(joined_ms, 57000);
 }
 
+static void a_member_that_is_not_ready_follows_a_running_pacemaker(void **)
+{
+	static const struct boot next = {
+		.lacks_vote = true, .group = GROUP("crmd"), .group_s = 45, .start_s = 45
+	};
+
+	joined_ms = 0;
+	play(&next, 1);
+	assert_int_equal(joined_ms, 0);
+}
+
 static void the_group_is_joined_again_after_a_restart_of_corosync(void **)
 {
 	static const struct boot next = { .corosync_restarts_s = 20, .group_s = 45, .start_s = 45 };
@@ -399,6 +412,7 @@ int main(void)
 		cmocka_unit_test(no_time_ends_the_wait_for_quorum),
 		cmocka_unit_test(only_two_groups_show_that_a_member_is_ready),
 		cmocka_unit_test(the_group_is_joined_only_with_quorum),
+		cmocka_unit_test(a_member_that_is_not_ready_follows_a_running_pacemaker),
 		cmocka_unit_test(the_group_is_joined_again_after_a_restart_of_corosync),
 		cmocka_unit_test(a_command_returns_after_ten_seconds_but_the_boot_waits),
 	};

@@ -60,7 +60,7 @@ static bool previous_is_held(const struct data *d, uint32_t i)
 static bool is_ready(const struct data *d, uint32_t i)
 {
 	static struct arb_status status;
-	struct hold_facts f = { .now_ms = d->now_ms };
+	struct hold_facts f = { .now_ms = d->now_ms, .node_count = d->nodes };
 
 	if (d->machine[i].pacemaker != PACEMAKER_HELD)
 		return false;

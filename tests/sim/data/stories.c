@@ -11,6 +11,15 @@
 /* The primary goes on alone, and has commits that the standby lacks. */
 #define STANDBY_IS_AWAY(s) GETS(STANDBY, NO_CLUSTER, s), WAIT(30)
 #define FOR_GOOD 900
+/* It was replaced during an outage of the arbiter, and its successor boots last. */
+#define REPLACED_PRIMARY_BOOTS_FIRST GETS(NOBODY, NO_ARBITER, 130), WAIT(60), GETS(PRIMARY, NO_POWER, 80), \
+	WAIT(60), GETS(STANDBY, LAGGING, 5), WAIT(3), GETS(STANDBY, NO_POWER, 100), \
+	GETS(ONE_STANDBY, NO_POWER, 300), WAIT(350)
+/* The standby gets the vote, and is promoted without the arbiter. Both boot, and lose power again. */
+#define UNSEEN_PRIMARY_VISITS GETS(STANDBY, SLOW_PROMOTION, 15), GETS(PRIMARY, SLOW_PROMOTION, 15), \
+	GETS(PRIMARY, NO_CLUSTER, 60), WAIT(12), GETS(NOBODY, NO_ARBITER, 100), WAIT(12), \
+	GETS(PRIMARY, NO_POWER, 10), GETS(STANDBY, NO_POWER, 10), GETS(STANDBY, LATE, 400), WAIT(200), \
+	GETS(PRIMARY, NO_POWER, 10), GETS(STANDBY, NO_POWER, 200), WAIT(250)
 /* To find another seed, play random schedules without that rule. */
 #define SEED(rule_, seed_) { .rule = #rule_, .arbiter = SLOTS, .seed = (seed_) }
 
@@ -35,13 +44,14 @@ const struct data_story data_stories[] = {
 		GETS(STANDBY, NO_PACEMAKER, 30), WAIT(29), GETS(STANDBY, LATE, 3),
 		GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), WAIT(150) } },
 	{ "a_held_node_needs_quorum", SLOTS, 3, .step = {
-		ALL_LOSE_POWER(10, 10), GETS(ONE_STANDBY, NO_POWER, FOR_GOOD), GETS(PRIMARY, CUT_OFF, 150),
-		WAIT(250) } },
+		ALL_LOSE_POWER(10, 10), GETS(ONE_STANDBY, NO_POWER, FOR_GOOD), GETS(PRIMARY, LATE, 150), WAIT(60),
+		GETS(PRIMARY, CUT_OFF, 200), WAIT(250) } },
+	{ "a_barred_holder_is_held", SLOTS, 4, .step = { REPLACED_PRIMARY_BOOTS_FIRST } },
+	{ "a_node_in_doubt_is_not_ready", SLOTS, 4, .step = { REPLACED_PRIMARY_BOOTS_FIRST } },
 	{ "a_new_daemon_sees_a_stop", SLOTS, 2, .step = {
 		GETS(STANDBY, NO_POWER, 10), GETS(STANDBY, LATE, 15), WAIT(13),
 		GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), WAIT(150) } },
 	SEED(a_new_ring_hides_no_stop, 31056322),
-	{ "an_undecided_ring_is_held", SLOTS, 4, .step = { ALL_LOSE_POWER(100, 10), WAIT(150) } },
 
 	/* ---- the bridge ---- */
 	{ "former_primary_keeps_995", ANY_ARBITER, 2, .step = {
@@ -142,8 +152,8 @@ const struct data_story data_stories[] = {
 	{ "an_absent_primary_may_be_replaced", SLOTS, 4, .step = {
 		GETS(PRIMARY, NO_POWER, 30), WAIT(1), GETS(STANDBY, LAGGING, 60), UNTIL(has_a_primary),
 		GETS(ONE_STANDBY, CUT_OFF, 10), WAIT(1.4), GETS(STANDBY, NO_POWER, 60), GETS(ONE_STANDBY, NO_POWER, 200), WAIT(250) } },
-	SEED(a_primary_records_its_role, 51010888),
-	SEED(an_unseen_mark_stays, 51010888),
+	{ "a_primary_records_its_role", SLOTS, 2, .step = { UNSEEN_PRIMARY_VISITS } },
+	{ "an_unseen_mark_stays", SLOTS, 2, .step = { UNSEEN_PRIMARY_VISITS } },
 	{ "an_unseen_primary_outdates", SLOTS, 2, .step = {
 		GETS(STANDBY, CUT_OFF, 300), WAIT(60), GETS(PRIMARY, NO_PACEMAKER, 30), WAIT(100),
 		GETS(PRIMARY, LAGGING, 5), WAIT(3), GETS(PRIMARY, NO_POWER, 10),
@@ -156,8 +166,9 @@ const struct data_story data_stories[] = {
 		GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(300) } },
 	{ "the_vote_alone_replaces_no_primary", SLOTS, 2, .step = {
 		GETS(NOBODY, NO_FENCING, 50), GETS(STANDBY, LAGGING, 5), WAIT(3),
-		GETS(PRIMARY, NO_POWER, 200), WAIT(25), GETS(STANDBY, NO_POWER, 30), WAIT(200) } },
-	{ "a_short_run_leaves_a_node_cold", SLOTS, 2, .step = {
+		GETS(PRIMARY, NO_POWER, 200), WAIT(25), GETS(STANDBY, NO_PACEMAKER, 30), WAIT(200) } },
+	/* The hold covers this rule, and that of the decision ahead. */
+	{ "a_short_run_leaves_a_node_cold,a_barred_holder_is_held", SLOTS, 2, .step = {
 		STANDBY_IS_AWAY(40), UNTIL(all_have_started), WAIT(0.6), GETS(STANDBY, NO_PACEMAKER, 3), WAIT(0.2),
 		GETS(STANDBY, LATE, 12), GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), WAIT(150) } },
 	{ "the_primary_needs_no_last_vote", SLOTS, 2, .step = {
@@ -167,7 +178,7 @@ const struct data_story data_stories[] = {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, NO_POWER, 20), GETS(PRIMARY, LATE, 700), WAIT(100),
 		GETS(STANDBY, NO_BRIDGE, 2), WAIT(1), GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(620) } },
 	SEED(a_later_primary_outdates_at_a_boot, 5560),
-	{ "a_decision_ahead_skips_no_cold_start", SLOTS, 2, .step = {
+	{ "a_decision_ahead_skips_no_cold_start,a_barred_holder_is_held", SLOTS, 2, .step = {
 		GETS(PRIMARY, CUT_OFF, 100), WAIT(60), ALL_LOSE_POWER(200, 10), WAIT(250) } },
 	{ "a_visit_does_not_count", SLOTS, 2, .step = {
 		GETS(PRIMARY, NO_POWER, 90), WAIT(50), GETS(STANDBY, NO_CLUSTER, 20), GETS(STANDBY, LATE, 100),
