@@ -203,7 +203,7 @@ struct data_story {
 	const char *rule;
 	enum story_arbiter arbiter;
 	uint32_t nodes;
-	struct data_step step[16];
+	struct data_step step[20];
 	uint64_t seed; /* of a random schedule, for a fault that needs too many steps */
 };
 
