@@ -9,6 +9,7 @@
 #include <corosync/cpg.h>
 
 #include "base/bytes.h"
+#include "client/controllers.h"
 #include "client/peer.h"
 #include "qarbd/service/service.h"
 #include "qarbd/shared/log.h"
@@ -65,6 +66,11 @@ cs_error_t cpg_mcast_joined(cpg_handle_t, cpg_guarantee_t, const struct iovec *i
 enum rc corocall_result(const char *, unsigned int error)
 {
 	return error == CS_OK ? RC_OK : RC_AGAIN;
+}
+
+bool controllers_find(cpg_handle_t, struct members *)
+{
+	return false;
 }
 
 enum rc peer_name_check(const char *)
