@@ -132,7 +132,7 @@ static void a_standby_that_would_wait_alone_is_a_problem(void **)
 
 	cluster_ask(l, 0, 0);
 	shown.status.arb.disk[0].peer[1].would_wait = true;
-	assert_int_equal(assert_first("would-not-take-over", "on node2")->fatal_nodes, 1);
+	assert_int_equal(assert_first("would-not-take-over", "qarbd' on both")->fatal_nodes, 1);
 	free(l);
 }
 
