@@ -34,7 +34,8 @@ static bool peer_runs_pacemaker(const struct pair_hello *its)
 
 static bool runs_pacemaker(const struct pair *p)
 {
-	return bridge_facts_run_pacemaker(&p->bridge, p->unable, p->now_ms - p->start_ms);
+	return bridge_facts_run_pacemaker(&p->bridge, &p->last.bridge, p->unable,
+					  p->now_ms - p->start_ms);
 }
 
 static bool watches_roles(const struct pair *p)
@@ -177,18 +178,12 @@ static void run_together(struct pair *p)
 	follow_record(p, &p->peer.hello);
 }
 
-/* Then no role and no fencing is reported. A bridge that restarts will report them. */
-static bool lacks_bridge(const struct pair *p)
-{
-	return !p->bridge.connected &&
-	       (!p->last.bridge.was_connected || !RULE(a_lost_bridge_fences_nobody));
-}
-
 /* Until it is promoted, a standby has older data than its peer. Until it is fenced, a peer that is
  * cut off from everything is still an heir. */
 static bool has_replaced_peer(const struct pair *p)
 {
-	if (lacks_bridge(p))
+	/* Without a bridge, no role and no fencing is reported. */
+	if (!p->bridge.connected)
 		return runs_pacemaker(p);
 	if (!p->last.was_primary && RULE(only_a_primary_is_last))
 		return false;

@@ -115,7 +115,8 @@ const struct data_story data_stories[] = {
 	{ .rule = "a_short_run_leaves_no_heir", .arbiter = QNETD, .seed = 6019030 },
 	{ .rule = "an_unheard_peer_can_be_fenced", .arbiter = QNETD, .seed = 3010859 },
 	{ .rule = "an_unheard_peer_can_be_fenced", .arbiter = QNETD, .seed = 40096357 },
-	{ "a_lost_bridge_fences_nobody", QNETD, 2, .step = {
+	{ .rule = "a_lost_bridge_starts_no_pacemaker", .arbiter = QNETD, .seed = 56058531 },
+	{ "a_lost_bridge_starts_no_pacemaker", QNETD, 2, .step = {
 		GETS(NOBODY, NO_FENCING, 50), GETS(STANDBY, LAGGING, 5), WAIT(3), GETS(PRIMARY, NO_POWER, 200),
 		WAIT(15), GETS(STANDBY, NO_BRIDGE, 2), WAIT(10), GETS(STANDBY, NO_POWER, 30), WAIT(200) } },
 
