@@ -100,7 +100,8 @@ static int giveback_run(const struct job *job, const struct conf *f, const char 
 		(void)unit_start_standin();
 		return COMMAND_FAILED;
 	}
-	(void)printf(QDEVICE " %s on this node. When %s is back, run 'qarbctl remove' there.\n",
+	(void)printf(QDEVICE
+		     " %s on this node. Now run 'qarbctl remove' on %s, or when it is back.\n",
 		     votes ? "votes" : "runs without a vote", peer);
 	return COMMAND_DONE;
 }
