@@ -59,6 +59,10 @@ const struct data_story data_stories[] = {
 		GETS(STANDBY, NO_PACEMAKER, 30), WAIT(0.8), GETS(NOBODY, NO_ARBITER, 400), WAIT(60),
 		GETS(PRIMARY, NO_PACEMAKER, 20), WAIT(200) } },
 	SEED(a_shutdown_ends_with_its_pacemaker, 55005722),
+	SEED(a_majority_ends_the_wait, 55000756),
+
+	/* ---- the bridge ---- */
+	{ "former_primary_keeps_995", ANY_ARBITER, 2, .step = {
 		GETS(PRIMARY, NO_POWER, 120), WAIT(100), GETS(STANDBY, NO_POWER, 20), WAIT(100) } },
 
 	/* ---- with a qnetd ---- */
