@@ -8,7 +8,8 @@
  *  - as the last node: it is the primary, and its peer is no heir. That is recorded for the next
  *    boot.
  *
- * A second record shows that the peer has been the primary after this node.
+ * A second record shows that the peer has been the primary after this node. It goes as soon as this
+ * node could be promoted, because the power can fail before a promotion is recorded.
  */
 #include "pair/rules.h"
 
@@ -88,7 +89,7 @@ static void give_way(struct pair *p)
 {
 	p->last.heir.until_ms = 0;
 	p->last.record = RECORD_REMOVE;
-	fall_behind(p);
+	p->last.was_primary = false;
 }
 
 bool last_would_wait(const struct pair *p)
@@ -96,9 +97,22 @@ bool last_would_wait(const struct pair *p)
 	return watches_roles(p) && !is_heir(p) && !is_last(p) && RULE(a_lone_node_must_know);
 }
 
-bool last_is_outdated(const struct pair *p)
+static bool is_outdated(const struct pair *p)
 {
 	return has_old_data(p) && last_would_wait(p);
+}
+
+/* By the peer's last hello. */
+static bool has_newer_data(const struct pair *p)
+{
+	return !has_old_data(p) && ((p->peer.hello.flags & HELLO_OUTDATED) != 0 ||
+				    !RULE(only_an_outdated_peer_is_given_up));
+}
+
+bool last_may_be_outdated(const struct pair *p)
+{
+	return last_would_wait(p) &&
+	       !(has_newer_data(p) && ring_same(&p->peer.hello.ring, &p->view.ring));
 }
 
 bool last_bars(const struct pair *p)
@@ -114,7 +128,8 @@ uint8_t last_hello_flags(const struct pair *p)
 	return (uint8_t)((claims_to_be_last(p) ? HELLO_LAST : 0) |
 			 (lacks_pacemaker ? HELLO_NO_PACEMAKER : 0) |
 			 (is_primary(p) ? HELLO_PRIMARY : 0) |
-			 (last_would_wait(p) ? HELLO_WOULD_WAIT : 0));
+			 (last_would_wait(p) ? HELLO_WOULD_WAIT : 0) |
+			 (is_outdated(p) ? HELLO_OUTDATED : 0));
 }
 
 void last_overrule(struct pair *p)
@@ -138,12 +153,14 @@ static void follow_heir(struct pair *p, const struct pair_hello *its)
 	bool takes = runs_pacemaker(p) && its->unable == UNABLE_SHUTDOWN &&
 		     RULE(a_handover_makes_an_heir);
 
-	if (is_primary(p) && RULE(a_primary_is_an_heir))
+	if (is_primary(p) && RULE(a_primary_is_an_heir)) {
 		inherit(p);
-	else if ((its->flags & HELLO_LAST) != 0 && RULE(the_last_node_has_no_heir))
+	} else if ((its->flags & HELLO_LAST) != 0 && RULE(the_last_node_has_no_heir)) {
 		give_way(p);
-	else if (both_run || takes || !RULE(an_heir_needs_both_pacemakers))
+		fall_behind(p);
+	} else if (both_run || takes || !RULE(an_heir_needs_both_pacemakers)) {
 		inherit(p);
+	}
 }
 
 static void follow_record(struct pair *p, const struct pair_hello *its)
@@ -197,9 +214,14 @@ static bool has_fenced_peer(const struct pair *p)
 	return p->peer.fenced && p->bridge.connected && runs_pacemaker(p);
 }
 
+static bool has_vote(const struct pair *p)
+{
+	return p->now_ms < p->lease.vote_until_ms || decree_votes(&p->decree);
+}
+
 static void run_alone(struct pair *p)
 {
-	bool votes = p->now_ms < p->lease.vote_until_ms || decree_votes(&p->decree);
+	bool votes = has_vote(p);
 
 	if (p->link.refused && !p->quorate && RULE(a_refusal_ends_an_heir)) {
 		give_way(p);
@@ -208,7 +230,7 @@ static void run_alone(struct pair *p)
 	/* A daemon of release 1.1.0 leaves no heir, and has the vote while its Pacemaker waits. */
 	if ((votes && is_heir(p)) || (p->held && runs_pacemaker(p)) || decree_votes(&p->decree))
 		inherit(p);
-	if (has_fenced_peer(p) && !has_old_data(p) && RULE(a_fencing_makes_an_heir))
+	if (has_fenced_peer(p) && has_newer_data(p) && RULE(a_fencing_makes_an_heir))
 		inherit(p);
 	/* The peer can now be promoted unseen, and lose power before it has recorded that. */
 	if (!is_heir(p) && RULE(a_lone_former_primary_must_know))
@@ -227,6 +249,17 @@ static bool peer_may_go_on(const struct pair *p, bool has_ended)
 	return (has_ended || unable_ends_pacemaker(p->unable)) && !p->held && !is_overruled(p);
 }
 
+static bool may_be_promoted(const struct pair *p)
+{
+	const struct pair_hello *its = &p->peer.hello;
+
+	if (!is_heir(p) || !RULE(old_data_goes_before_a_promotion))
+		return false;
+	if (is_alone(p))
+		return has_vote(p);
+	return ring_same(&its->ring, &p->view.ring) && !peer_is_primary(its);
+}
+
 void last_run(struct pair *p)
 {
 	struct pair_last *l = &p->last;
@@ -234,14 +267,14 @@ void last_run(struct pair *p)
 			 RULE(a_short_run_leaves_no_heir);
 
 	l->was_primary = l->was_primary || is_primary(p);
-	if (is_primary(p) && has_old_data(p))
-		l->old_data = RECORD_REMOVE;
 	if (is_together(p))
 		run_together(p);
 	else if (is_alone(p))
 		run_alone(p);
 	if (peer_may_go_on(p, has_ended) && RULE(an_heir_ends_with_pacemaker))
 		l->heir.until_ms = 0;
+	if (has_old_data(p) && (is_primary(p) || may_be_promoted(p)))
+		l->old_data = RECORD_REMOVE;
 	if (last_bars(p))
 		silence_end(p);
 	wake_at(p, p->start_ms + BRIDGE_AWAITED_MS);

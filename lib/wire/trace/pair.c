@@ -63,7 +63,8 @@ static void walk_flags(struct line_codec *l, uint8_t *flags)
 	} rows[] = { { " last", HELLO_LAST },
 		     { " no_pacemaker", HELLO_NO_PACEMAKER },
 		     { " primary", HELLO_PRIMARY },
-		     { " would_wait", HELLO_WOULD_WAIT } };
+		     { " would_wait", HELLO_WOULD_WAIT },
+		     { " outdated", HELLO_OUTDATED } };
 
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
 		if (line_codec_option(l, rows[i].word, (*flags & rows[i].flag) != 0))

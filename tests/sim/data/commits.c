@@ -74,7 +74,7 @@ static const char *find_excuse(const struct data *d, const struct batch *b, uint
 	if (!b->is_shown && !host_has_qnetd && b->end_ms < b->promoted_ms + RECORDED_MS)
 		return "asynchronous: the primary has failed in the second of its promotion";
 	/* Without the arbiter, a node cannot tell whether the primary has outlasted it. */
-	if (l->has_waited && (host_has_qnetd ? l->met && !b->is_shown : l->met || !l->could_know))
+	if (l->has_waited && !host_has_qnetd && (l->met || !l->could_know))
 		return "newest-data: the primary or its Pacemaker has not returned in time";
 	return nullptr;
 }

@@ -122,6 +122,7 @@ struct right {
 	bool now;	      /* it may serve at once */
 	bool after_boot;      /* also after a stop or a boot */
 	bool after_wait;      /* it may serve after five minutes */
+	bool is_ahead;	      /* it was the primary until its standby's Pacemaker ended */
 	bool was_primary;     /* and no other node has been since */
 	bool has_lost;	      /* another side has had quorum, and it has not been back */
 	bool was_previous;    /* its release in the last tick */
@@ -136,6 +137,8 @@ struct right {
 	uint64_t away_ms;     /* since when it is off, while the last primary is on */
 	uint64_t blind_ms;    /* since when it has had neither the primary nor quorum */
 	uint64_t ready_ms;    /* since when nothing keeps it from serving */
+	uint64_t leads_ms;    /* since when its standby could record that it is the primary */
+	uint64_t late_ms;     /* since when it waits only for that standby's Pacemaker */
 	uint64_t able_ms;     /* the same, except for a member whose Pacemaker is late */
 };
 

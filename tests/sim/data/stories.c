@@ -20,6 +20,9 @@
 	GETS(PRIMARY, NO_CLUSTER, 60), WAIT(12), GETS(NOBODY, NO_ARBITER, 100), WAIT(12), \
 	GETS(PRIMARY, NO_POWER, 10), GETS(STANDBY, NO_POWER, 10), GETS(STANDBY, LATE, 400), WAIT(200), \
 	GETS(PRIMARY, NO_POWER, 10), GETS(STANDBY, NO_POWER, 200), WAIT(250)
+/* It loses power in the moment of its promotion, and comes back without Pacemaker. */
+#define UNRECORDED_SUCCESSOR_IS_LATE GETS(PRIMARY, NO_POWER, 60), WAIT(1), UNTIL(has_a_primary), \
+	GETS(STANDBY, NO_POWER, 10), GETS(STANDBY, LATE, 500), WAIT(520)
 /* To find another seed, play random schedules without that rule. */
 #define SEED(rule_, seed_) { .rule = #rule_, .arbiter = SLOTS, .seed = (seed_) }
 
@@ -52,9 +55,6 @@ const struct data_story data_stories[] = {
 		GETS(STANDBY, NO_POWER, 10), GETS(STANDBY, LATE, 15), WAIT(13),
 		GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), WAIT(150) } },
 	SEED(a_new_ring_hides_no_stop, 31056322),
-
-	/* ---- the bridge ---- */
-	{ "former_primary_keeps_995", ANY_ARBITER, 2, .step = {
 	{ "a_shutdown_ends_with_its_pacemaker", SLOTS, 2, .step = {
 		GETS(STANDBY, NO_PACEMAKER, 30), WAIT(0.8), GETS(NOBODY, NO_ARBITER, 400), WAIT(60),
 		GETS(PRIMARY, NO_PACEMAKER, 20), WAIT(200) } },
@@ -119,10 +119,13 @@ const struct data_story data_stories[] = {
 		GETS(NOBODY, NO_FENCING, 30), GETS(STANDBY, ISOLATED, 90), GETS(STANDBY, CUT_OFF, 90), WAIT(15),
 		GETS(PRIMARY, NO_POWER, 200), WAIT(150), GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(200) } },
 	{ "a_primary_outdates_its_peer", QNETD, 2, .step = {
+		ALL_LOSE_POWER(10, 10), GETS(STANDBY, LATE, FOR_GOOD), WAIT(550) } },
+	{ "an_outdated_node_is_held", QNETD, 2, .step = {
 		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 500), WAIT(520) } },
+	{ "only_an_outdated_peer_is_given_up", QNETD, 2, .step = { UNRECORDED_SUCCESSOR_IS_LATE } },
+	{ "old_data_goes_before_a_promotion", QNETD, 2, .step = { UNRECORDED_SUCCESSOR_IS_LATE } },
 	{ .rule = "a_short_run_leaves_no_heir", .arbiter = QNETD, .seed = 6019030 },
 	{ .rule = "an_unheard_peer_can_be_fenced", .arbiter = QNETD, .seed = 3010859 },
-	{ .rule = "an_unheard_peer_can_be_fenced", .arbiter = QNETD, .seed = 40096357 },
 	{ .rule = "a_lost_bridge_starts_no_pacemaker", .arbiter = QNETD, .seed = 56058531 },
 	{ "a_lost_bridge_starts_no_pacemaker", QNETD, 2, .step = {
 		GETS(NOBODY, NO_FENCING, 50), GETS(STANDBY, LAGGING, 5), WAIT(3), GETS(PRIMARY, NO_POWER, 200),

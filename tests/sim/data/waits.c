@@ -217,6 +217,24 @@ static void judge_node(struct data *d, uint32_t i)
 		data_blame(d, "a node waits needlessly: node %u is held beside a Pacemaker", i + 1);
 }
 
+/* With a qnetd, the primary gives up a standby that returns from a power cut without Pacemaker. */
+static void judge_late_standby(struct data *d, uint32_t i)
+{
+	const struct machine *m = &d->machine[i], *peer = &d->machine[1 - i];
+	struct right *r = &d->right[i];
+	bool is_quiet = d->now_ms >= r->quiet_ms && machines_ring(d, i) == machines_all(d) &&
+			machines_can_talk(d, 0, 1) && !d->has_previous;
+	bool leads = is_quiet && m->role == ROLE_PRIMARY && m->pacemaker == PACEMAKER_JOINED &&
+		     !has(d, i, READ_ONLY) && !has(d, 1 - i, READ_ONLY);
+	uint64_t leads_ms = track(d, &r->leads_ms, leads);
+
+	if (m->role == ROLE_PRIMARY || peer->pacemaker >= PACEMAKER_STARTED)
+		r->is_ahead = leads_ms >= RECORDED_MS;
+	if (track(d, &r->late_ms, r->is_ahead && is_quiet && m->pacemaker == PACEMAKER_HELD) >
+	    LONG_WAIT_MS)
+		blame_wait(d, i, "has waited five minutes for its standby");
+}
+
 static void judge_whole_cluster(struct data *d)
 {
 	bool is_ready = machines_with(d, PACEMAKER_HELD) == machines_all(d) &&
@@ -243,6 +261,8 @@ void waits_run(struct data *d)
 	for (EACH_NODE(i, d)) {
 		follow_node(d, i);
 		judge_node(d, i);
+		if (host_has_qnetd)
+			judge_late_standby(d, i);
 	}
 	judge_whole_cluster(d);
 }

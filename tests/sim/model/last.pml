@@ -16,7 +16,8 @@ mtype = { no_fault, a_lone_node_must_know, an_heir_needs_both_pacemakers, a_hand
 	  a_primary_stays_an_heir,
 	  the_primary_is_last_after_a_stop, any_other_pacemaker_ends_the_record, a_record_goes_first,
 	  a_fencing_makes_an_heir, a_primary_fences_before_it_is_last,
-	  a_lone_former_primary_must_know, a_primary_outdates_its_peer };
+	  a_lone_former_primary_must_know, a_primary_outdates_its_peer,
+	  only_an_outdated_peer_is_given_up };
 
 typedef machine {
 	/* Corosync and Pacemaker. */
@@ -34,7 +35,6 @@ typedef machine {
 	/* For the judges. */
 	bit older;    /* the peer has a newer version of the data */
 	bit follows;  /* it has run beside the peer, and cannot know that it was left behind */
-	bit unaware;  /* it has not been the peer's member since that was promoted */
 	bit due;      /* it must ask for the vote, as long as its Pacemaker runs */
 	bit due_for_now; /* the same for five minutes */
 	bit due_after_boot
@@ -60,7 +60,7 @@ bit link; /* the nodes have a common ring that works */
 #define WHEN(condition, action) if :: condition -> action :: else fi
 
 inline inherit() { ME.heir = 1; ME.lasting = 0 }
-inline give_way() { ME.heir = 0; ME.was_primary = 0; ME.record = REMOVE; ME.old_data = 1 }
+inline give_way() { ME.heir = 0; ME.was_primary = 0; ME.record = REMOVE }
 
 inline follow_heir()
 {
@@ -68,7 +68,7 @@ inline follow_heir()
 	:: ME.primary && RULE(a_primary_is_an_heir) -> inherit()
 	:: else ->
 		if
-		:: ME.its_last && RULE(the_last_node_has_no_heir) -> give_way()
+		:: ME.its_last && RULE(the_last_node_has_no_heir) -> give_way(); ME.old_data = 1
 		:: else ->
 			WHEN((ME.pacemaker == RUNS && (ME.its_pacemaker == RUNS ||
 			      (ME.its_pacemaker == STOPS && RULE(a_handover_makes_an_heir)))) ||
@@ -103,19 +103,24 @@ inline run_alone()
 	WHEN(ME.vote && ME.heir && HAS_REPLACED_PEER, ME.record = WRITE)
 }
 
+#define HAS_NEWER_DATA \
+	(!ME.old_data && ((PEER.old_data && !ASKS(PEER)) || !RULE(only_an_outdated_peer_is_given_up)))
+#define MAY_BE_PROMOTED (ME.heir && (ME.together -> ME.heard && !ME.its_primary : ME.vote))
+
 inline last_run()
 {
-	WHEN(ME.primary, ME.was_primary = 1; ME.old_data = 0);
+	WHEN(ME.primary, ME.was_primary = 1);
 	WHEN(ME.together && ME.heir, inherit());
 	WHEN(ME.together && ME.heard, ME.held = 0; follow_heir(); follow_record());
 	WHEN(ME.on && !ME.together, run_alone());
-	WHEN(ME.pacemaker != RUNS && !ME.held && RULE(an_heir_ends_with_pacemaker), ME.heir = 0)
+	WHEN(ME.pacemaker != RUNS && !ME.held && RULE(an_heir_ends_with_pacemaker), ME.heir = 0);
+	WHEN(ME.primary || MAY_BE_PROMOTED, ME.old_data = 0)
 }
 
 /* The judges know no rule. Replication is asynchronous, so a primary always has the newer data. */
 inline judge_commits()
 {
-	WHEN(ME.primary, PEER.older = 1; PEER.unaware = PEER.unaware && !(link && ALL_HEARD));
+	WHEN(ME.primary, PEER.older = 1);
 	WHEN(ME.pacemaker == RUNS && BESIDE, ME.follows = 1);
 	WHEN(ME.pacemaker != RUNS && !ME.held, ME.follows = 0);
 	/* Once Pacemaker may promote, or the peer has begun to hand over, a failover stands. */
@@ -245,20 +250,18 @@ inline event()
 	:: MAY_ACT && ME.vote && !ME.needs_no_fencing ->
 		power_off(PEER); ME.needs_no_fencing = 1; ME.its_pacemaker = OFF;
 		printf("%d fences its peer\n", me)
-	/* The hold has ended after five minutes. An outdated node is still held, unless it is an heir. */
+	/* The hold has ended after five minutes. That needs an heir, the last node, or an outdated peer. */
 	:: link && AT_REST && ME.pacemaker == RUNS && PEER.pacemaker == OFF && !ME.needs_no_fencing &&
-	   (!ME.old_data || ME.heir) ->
-		/* asynchronous: it has run all the time. newest-data: the promotion has left no trace. */
-		WHEN(ME.follows || (ME.unaware && !PEER.on_disk), ME.older = 0);
+	   (ME.heir || IS_LAST(ME) || HAS_NEWER_DATA) ->
+		/* asynchronous: it has run all the time. */
+		WHEN(ME.follows, ME.older = 0);
 		WHEN(PEER.older && !ME.old_data, ME.due_for_now = 1);
+		WHEN(HAS_NEWER_DATA && RULE(a_fencing_makes_an_heir), inherit());
 		power_off(PEER); ME.needs_no_fencing = 1; ME.its_pacemaker = OFF;
-		WHEN(!ME.old_data && RULE(a_fencing_makes_an_heir), inherit());
 		printf("%d fences a member\n", me)
 	:: (link -> AT_REST : !UNFLUSHED(ME)) && !ME.primary && !PEER.primary &&
 	   (MAY_PROMOTE_ALONE || (MAY_ACT && BESIDE && !ME.older)) ->
 		ME.primary = 1; WHEN(link, PEER.its_primary = 1);
-		ME.unaware = 0; PEER.unaware = !PEER.older || PEER.unaware;
-		WHEN(link, PEER.unaware = 0);
 		WHEN(link && !PEER.overdue, PEER.on_disk = 0; PEER.record = AS_IT_IS);
 		printf("%d is promoted\n", me)
 	fi;
