@@ -78,8 +78,9 @@ static bool boot_wait_applies(void)
 
 static bool qarbd_is_off(void)
 {
-	return property_is("qarbd", "ActiveState", "inactive") ||
-	       property_is("qarbd", "ActiveState", "failed");
+	const char *state = property_of("qarbd", "ActiveState");
+
+	return strcmp(state, "inactive") == 0 || strcmp(state, "failed") == 0;
 }
 
 /* The file may be one that qarbd refuses, so this reads only the keys that it needs.
