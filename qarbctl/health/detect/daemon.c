@@ -7,6 +7,7 @@
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/health/files.h"
+#include "qarbctl/node/boot_wait.h"
 #include "qarbctl/node/outdated.h"
 #include "qarbctl/node/unfinished.h"
 #include "qarbctl/node/unit.h"
@@ -144,7 +145,7 @@ void detect_no_status(struct health *h, const struct ctl_reply *reply)
 	else if ((stopped || reply->waits) && !corosync_runs())
 		PROBLEM_RAISE(h, NO_COROSYNC, .value = unit);
 	else if (stopped)
-		PROBLEM_RAISE(h, NO_QARBD, 0);
+		PROBLEM_RAISE(h, NO_QARBD, .detail = boot_wait_reason());
 	else
 		PROBLEM_RAISE(h, NO_STATUS, .detail = reply->message);
 }
