@@ -126,6 +126,7 @@ struct right {
 	bool was_primary;     /* and no other node has been since */
 	bool has_lost;	      /* another side has had quorum, and it has not been back */
 	bool was_previous;    /* its release in the last tick */
+	bool is_unmet;	      /* since its upgrade, it has not met its peer */
 	bool peer_is_joining; /* when it was last seen */
 	bool peer_is_stale;   /* its primary could not change its files */
 	uint32_t partition;   /* the nodes that it can talk to */
@@ -137,6 +138,7 @@ struct right {
 	uint64_t away_ms;     /* since when it is off, while the last primary is on */
 	uint64_t blind_ms;    /* since when it has had neither the primary nor quorum */
 	uint64_t ready_ms;    /* since when nothing keeps it from serving */
+	uint64_t meets_ms;    /* since when its qarbd has a ring that works */
 	uint64_t leads_ms;    /* since when its standby could record that it is the primary */
 	uint64_t late_ms;     /* since when it waits only for that standby's Pacemaker */
 	uint64_t able_ms;     /* the same, except for a member whose Pacemaker is late */

@@ -133,6 +133,23 @@ static bool steps_back_unheard(const struct data *d, uint32_t i)
 	return false;
 }
 
+/* during-a-decision: the peer is lost during an upgrade, and the previous release leaves no heir.
+ */
+static void follow_upgrade(struct data *d, uint32_t i)
+{
+	const struct machine *m = &d->machine[i];
+	struct right *r = &d->right[i];
+	bool meets = m->view.daemon && !m->view.is_previous &&
+		     (m->view.members == bit_of(i) || machines_can_talk(d, 0, 1));
+
+	r->is_unmet |= r->was_previous && !m->view.is_previous;
+	r->was_previous = m->view.is_previous;
+	if (r->is_unmet && !m->view.quorate)
+		r->now = r->is_unmet = false;
+	if (track(d, &r->meets_ms, meets) >= HELLO_MS || !host_has_qnetd)
+		r->is_unmet = false;
+}
+
 static void follow_node(struct data *d, uint32_t i)
 {
 	const struct machine *m = &d->machine[i];
@@ -168,10 +185,7 @@ static void follow_node(struct data *d, uint32_t i)
 		r->after_boot = false;
 		r->after_wait &= r->now;
 	}
-	/* during-a-decision: the previous release has left no heir. */
-	if (r->was_previous && !m->view.is_previous && !m->view.quorate)
-		r->now = false;
-	r->was_previous = m->view.is_previous;
+	follow_upgrade(d, i);
 	if (has_quorum_without(d, i) && m->role != ROLE_PRIMARY)
 		r->was_primary = false;
 	if (has_quorum_without(d, i) || is_in_contest(d, i))
