@@ -1,0 +1,46 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# With a qnetd, a former primary does not fence a successor that has no record of its promotion and starts no Pacemaker.
+# Needs: own-cluster
+
+. "${here:?}/lab/powercut.sh"
+
+has_record() { on "$1" test -e /var/lib/qarb/last-node; }
+
+# The next boot undoes this.
+make_records_read_only() {
+	on "$1" nsenter --target "$(main_pid "$1")" --mount sh -ec '
+		mount --bind /var/lib/qarb /var/lib/qarb
+		mount -o remount,bind,ro /var/lib/qarb'
+}
+
+# shellcheck disable=SC2016 # for the shell of the node
+await_no_mark() { on "$1" timeout 60 sh -c 'while test -e /var/lib/qarb/old-data; do sleep 0.02; done'; }
+
+make_database
+start_at_boot
+step "node2 replicates" within 120 is_ready node1
+step "it may be promoted" within 30 has_saved_score node2 1000
+step "it knows that it is outdated" has_mark node2
+step "it will boot without Pacemaker" on node2 systemctl disable pacemaker
+
+step "node1 dies" lose_power node1
+step "node2 removes its mark" await_no_mark node2
+step "it can record nothing more" make_records_read_only node2
+step "it is promoted" within 120 is_writable node2
+step "it commits a row" sql node2 'insert into t default values'
+step "it has not recorded that it is the last node" not has_record node2
+step "it loses power" lose_power node2
+
+step "both nodes boot" both switch_on
+step "node1 has quorum" within 60 quorate node1
+forget_events
+step "its Pacemaker waits" within 30 is_held node1
+step "for more than five minutes" throughout 330 is_held node1
+undisturbed
+both on qarbctl health
+step "health gives the reason" health_has node1 'because this node may have older data'
+step "Pacemaker is started on node2" on node2 systemctl start pacemaker
+step "it is the primary again" within 180 is_writable node2
+step "no commit is lost" has_rows node2 1
+step "no node has fenced itself" nobody_fenced_itself
