@@ -15,7 +15,10 @@
 
 #include "model/weight.h"
 
-enum { LOGIN_AWAITED_MS = 5000 };
+enum {
+	LOGIN_AWAITED_MS = 5000,
+	LOOK_MS = 3000, /* qarbd looks for the peer's Pacemaker once a second */
+};
 
 static bool is_primary(const struct pair *p)
 {
@@ -181,6 +184,13 @@ static void follow_record(struct pair *p, const struct pair_hello *its)
 		p->last.record = RECORD_WRITE;
 }
 
+/* No hello then shows its role, and it records no promotion. */
+static bool peer_runs_without_qarbd(const struct pair *p)
+{
+	return p->peer.absent_ms != 0 && p->now_ms >= p->peer.absent_ms + LOOK_MS &&
+	       p->bridge.others_run && RULE(a_pacemaker_without_qarbd_counts);
+}
+
 static void run_together(struct pair *p)
 {
 	p->last.login_until_ms = 0;
@@ -189,10 +199,15 @@ static void run_together(struct pair *p)
 		p->last.record = RECORD_REMOVE;
 	if (is_heir(p) || beside_stock(p))
 		inherit(p);
-	if (!ring_same(&p->peer.hello.ring, &p->view.ring))
-		return;
-	follow_heir(p, &p->peer.hello);
-	follow_record(p, &p->peer.hello);
+	if (ring_same(&p->peer.hello.ring, &p->view.ring)) {
+		follow_heir(p, &p->peer.hello);
+		follow_record(p, &p->peer.hello);
+	}
+	if (peer_runs_without_qarbd(p)) {
+		p->last.record = RECORD_REMOVE;
+		if (!is_primary(p))
+			fall_behind(p);
+	}
 }
 
 /* Until it is promoted, a standby has older data than its peer. Until it is fenced, a peer that is
@@ -257,7 +272,8 @@ static bool may_be_promoted(const struct pair *p)
 		return false;
 	if (is_alone(p))
 		return has_vote(p);
-	return ring_same(&its->ring, &p->view.ring) && !peer_is_primary(its);
+	return ring_same(&its->ring, &p->view.ring) && !peer_is_primary(its) &&
+	       !peer_runs_without_qarbd(p);
 }
 
 void last_run(struct pair *p)
@@ -278,6 +294,7 @@ void last_run(struct pair *p)
 	if (last_bars(p))
 		silence_end(p);
 	wake_at(p, p->start_ms + BRIDGE_AWAITED_MS);
+	wake_at(p, p->peer.absent_ms + LOOK_MS);
 	wake_at(p, l->heir.until_ms);
 	wake_at(p, l->login_until_ms);
 }

@@ -183,7 +183,8 @@ uint64_t hellos_watch_pacemakers(struct exchange *x)
 	struct members found;
 	bool others_run;
 
-	if (!x->joined || !policy_has_slots(&x->config->policy))
+	/* With a qnetd, the peer's hellos show its Pacemaker. */
+	if (!x->joined || (x->peer_listens && !policy_has_slots(&x->config->policy)))
 		return UINT64_MAX;
 	if (now_ms < x->look_due_ms)
 		return x->look_due_ms;

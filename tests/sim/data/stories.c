@@ -124,6 +124,12 @@ const struct data_story data_stories[] = {
 		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 500), WAIT(520) } },
 	{ "only_an_outdated_peer_is_given_up", QNETD, 2, .step = { UNRECORDED_SUCCESSOR_IS_LATE } },
 	{ "old_data_goes_before_a_promotion", QNETD, 2, .step = { UNRECORDED_SUCCESSOR_IS_LATE } },
+	{ "a_pacemaker_without_qarbd_counts", QNETD, 2, .step = {
+		GETS(STANDBY, NO_DAEMON, 80), WAIT(5), GETS(PRIMARY, NO_PACEMAKER, 75), WAIT(70),
+		ALL_LOSE_POWER(10, 10), GETS(STANDBY, LATE, 500), WAIT(520) } },
+	{ "a_pacemaker_without_qarbd_counts", QNETD, 2, .step = {
+		GETS(STANDBY, NO_PACEMAKER, 40), WAIT(30), GETS(STANDBY, NO_DAEMON, 200), WAIT(120),
+		GETS(PRIMARY, NO_PACEMAKER, 75), WAIT(70), ALL_LOSE_POWER(10, FOR_GOOD), WAIT(200) } },
 	{ .rule = "a_short_run_leaves_no_heir", .arbiter = QNETD, .seed = 6019030 },
 	{ .rule = "an_unheard_peer_can_be_fenced", .arbiter = QNETD, .seed = 3010859 },
 	{ .rule = "a_lost_bridge_starts_no_pacemaker", .arbiter = QNETD, .seed = 56058531 },
