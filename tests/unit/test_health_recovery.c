@@ -216,6 +216,33 @@ static void a_lost_gateway_comes_before_what_it_may_cause(void **)
 	free(l);
 }
 
+static void a_slot_that_cannot_be_read_again_shows_no_stopped_pacemaker(void **)
+{
+	struct lab *l = cluster_new(pair);
+
+	cluster_bridge(l, 1, UNABLE_STOPPED);
+	lab_run(l, 8000);
+	cluster_ask(l, 0, 0);
+	assert_true(health_has(health_judge(&shown), PROBLEM_PACEMAKER_STOPPED));
+	cluster_cut(0, 0, nullptr);
+	lab_run(l, 30000);
+	cluster_ask(l, 0, 0);
+	assert_false(health_has(health_judge(&shown), PROBLEM_PACEMAKER_STOPPED));
+	free(l);
+}
+
+static void a_node_that_is_not_held_starts_its_own_pacemaker_first(void **)
+{
+	struct lab *l = cluster_new(pair);
+
+	cluster_bridge(l, 0, UNABLE_STOPPED);
+	cluster_bridge(l, 1, UNABLE_STOPPED);
+	lab_run(l, 8000);
+	cluster_ask(l, 1, 0);
+	assert_non_null(strstr(health_judge(&shown)->problem, "node2"));
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -228,6 +255,8 @@ int main(void)
 		cmocka_unit_test(a_fencing_that_blocks_the_recovery_comes_first),
 		cmocka_unit_test(no_further_loss_is_called_survived_while_a_fencing_fails),
 		cmocka_unit_test(a_node_without_corosync_waits_for_its_fencing_too),
+		cmocka_unit_test(a_slot_that_cannot_be_read_again_shows_no_stopped_pacemaker),
+		cmocka_unit_test(a_node_that_is_not_held_starts_its_own_pacemaker_first),
 		cmocka_unit_test(a_lost_gateway_comes_before_what_it_may_cause),
 	};
 

@@ -146,6 +146,11 @@ static bool would_not_take_over(const struct health *h, const struct peer_status
 	return p->would_wait && h->s->node_count == 2 && h->missing == 0;
 }
 
+static bool shows_old_slot(const struct health *h, const struct health_node *n)
+{
+	return n != h->this_node && policy_has_slots(&h->s->arb.policy) && !status_current(h->s);
+}
+
 static enum problem_id problem_of_member(const struct health *h, const struct health_node *n)
 {
 	const struct peer_status *p = n->peer;
@@ -158,6 +163,8 @@ static enum problem_id problem_of_member(const struct health *h, const struct he
 		return p->state == SLOT_RUNNING ? PROBLEM_NODE_SILENT : PROBLEM_QARBD_STOPPED;
 	if (n->vote == ANSWER_NO && !health_may_yield(h, n) && n->lost == 0)
 		return PROBLEM_NO_VOTE;
+	if (shows_old_slot(h, n))
+		return PROBLEM_NONE;
 	if (problem_of_unable(p->unable) == PROBLEM_NONE && would_not_take_over(h, p))
 		return PROBLEM_WOULD_WAIT;
 	return problem_of_unable(p->unable);
@@ -262,12 +269,17 @@ static void raise_cold_start(struct health *h)
 }
 
 /* A start of Pacemaker does nothing on a node that waits for the other members, so their advice
- * comes first. */
+ * comes first. If this node does not wait, the others may wait for it. */
 static uint32_t first_node(const struct health *h)
 {
-	bool waits = h->s->arb.quorate && h->missing == 0 && boot_wait_reason() != nullptr;
+	uint32_t self;
 
-	return waits && h->this_node != nullptr ? (uint32_t)(h->this_node - h->node) + 1 : 0;
+	if (!h->s->arb.quorate || h->missing != 0 || h->this_node == nullptr)
+		return 0;
+	self = (uint32_t)(h->this_node - h->node);
+	if (boot_wait_reason() != nullptr)
+		return self + 1;
+	return h->this_node->peer->unable == UNABLE_STOPPED ? self : 0;
 }
 
 void detect_nodes(struct health *h)
