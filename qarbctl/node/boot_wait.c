@@ -50,7 +50,7 @@ static const char *const boot_wait_sentences[] = {
 	[HOLD_MEMBERS] = ("Pacemaker waits up to five minutes for its start on the other members, "
 			  "which may have newer data"),
 	[HOLD_NEWER] = ("Pacemaker waits for its start on the other members, because this node "
-			"may have older data; switch off a member that cannot start it"),
+			"may have older data"),
 	[HOLD_SILENT] = ("Pacemaker waits for its start on all other nodes, because qarbd does not "
 			 "answer"),
 };
@@ -203,6 +203,9 @@ static const char *way_out(enum hold_reason reason)
 	if (reason == HOLD_QUORUM || reason == HOLD_MISSING)
 		return ". If the missing nodes are off and stay off, "
 		       "'qarbctl alone --others-are-off' ends the wait";
+	if (reason == HOLD_NEWER)
+		return ". Start it there. If that is impossible, switch them off, and "
+		       "'qarbctl alone --others-are-off' gives up the commits that only they have";
 	if (reason == HOLD_SILENT)
 		return ". If qarbd cannot be started, 'rm " BOOT_WAIT_REASON "' ends the wait, "
 		       "and gives up the commits that only another node has";
