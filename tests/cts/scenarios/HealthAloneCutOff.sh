@@ -12,7 +12,7 @@ scenario()
 	lab_witness_end TERM
 	lab_power_off node2
 	lab_require 30 "node1 has no quorum" lab_not_quorate node1
-	lab_answers node1 0 'Keep node2 off until it can reach this node[^.]*\.$' "$LAB_QARBCTL" alone --others-are-off --yes
+	lab_answers node1 0 'Keep node2 off until it can reach this node[^.]*\.[[:space:]]Do not start a missing node[^.]*\.$' "$LAB_QARBCTL" alone --others-are-off --yes
 	scene_health 'keep node2 off until the network to node1 works' node1
 	lab_demand 10 reported "the advice to boot node2 has its condition" boot_has_condition
 }
