@@ -109,14 +109,11 @@ struct voter_order vote_turn_on(const struct publication *p, struct voter_state 
 	/* Poll the yes at once, without a ring test: corosync's synchronisation waits for the first
 	 * poll, and messages keep their order meanwhile, so the yes cannot replace a later "no".
 	 * But if there was a poll in this ring already, corosync no longer waits. The
-	 * synchronisation may then end before this yes arrives, so ring tests must confirm it. */
-	if (test == RING_TEST_SYNC) {
-		if (s->polled)
-			s->unconfirmed = VOTE_CONFIRMATIONS;
-		s->asks_cover = s->polled = false;
+	 * synchronisation may then end before this yes arrives, so it can be queued as any other.
+	 */
+	if (test == RING_TEST_SYNC && !s->polled && !s->asks_cover)
 		return order_poll(ANSWER_YES, false, p, s, now_ms);
-	}
-	if (test == RING_TEST_PASSED || !RULE(a_yes_waits_for_the_ring)) {
+	if (test == RING_TEST_SYNC || test == RING_TEST_PASSED || !RULE(a_yes_waits_for_the_ring)) {
 		if (yes_is_covered(p, now_ms)) {
 			s->unconfirmed = VOTE_CONFIRMATIONS;
 			s->asks_cover = s->polled = false;

@@ -384,6 +384,19 @@ static void a_synchronisation_or_an_extended_lease_needs_no_cover(void **)
 	assert_int_equal(turn_on(&d, RING_TEST_PASSED, NOW), ANSWER_YES);
 }
 
+static void a_synchronisation_that_no_longer_waits_needs_the_cover(void **)
+{
+	struct desk d;
+
+	decided_yes(&d);
+	d.p.turn_on_ms = 3100;
+	polled(&d, ANSWER_NO, false, NOW);
+	assert_int_equal(turn_on(&d, RING_TEST_SYNC, NOW + 1), ANSWER_NO);
+	d.p.turn_on_ms = 0;
+	assert_int_equal(turn_on(&d, RING_TEST_SYNC, NOW + 2), ANSWER_YES);
+	assert_true(vote_turning_on(&d.s));
+}
+
 static void a_yes_that_may_have_met_the_end_of_the_timer_is_unconfirmed(void **)
 {
 	static const struct {
@@ -428,6 +441,7 @@ int main(void)
 		cmocka_unit_test(the_vote_is_turned_on_after_the_ring_test_and_the_cover),
 		cmocka_unit_test(a_no_after_an_unconfirmed_yes_must_go_round_the_ring_too),
 		cmocka_unit_test(a_synchronisation_or_an_extended_lease_needs_no_cover),
+		cmocka_unit_test(a_synchronisation_that_no_longer_waits_needs_the_cover),
 		cmocka_unit_test(a_yes_that_may_have_met_the_end_of_the_timer_is_unconfirmed),
 	};
 
