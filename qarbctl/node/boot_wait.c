@@ -13,6 +13,7 @@
 
 #include "cib/fencing/fences_first.h"
 #include "cib/xml.h"
+#include "client/flowprobe.h"
 #include "qarbctl/node/conf.h"
 #include "qarbctl/node/unit.h"
 #include "rules/hold.h"
@@ -41,7 +42,8 @@ enum {
 
 struct groups {
 	cpg_handle_t handle; /* 0: there is no connection */
-	bool has_joined;     /* the group of the held nodes */
+	struct qb_ipcc_connection *probe;
+	bool has_joined; /* the group of the held nodes */
 };
 
 static const char *const boot_wait_sentences[] = {
@@ -129,8 +131,11 @@ static void follow_readiness(struct groups *g, bool is_ready)
 
 	if (g->has_joined && !is_ready)
 		disconnect_groups(&g->handle);
-	if (g->handle == 0)
-		*g = (struct groups){ .handle = connect_groups() };
+	if (g->handle == 0) {
+		flowprobe_close(g->probe);
+		*g = (struct groups){ .probe = flowprobe_open() };
+		g->handle = connect_groups();
+	}
 	if (is_ready && !g->has_joined)
 		g->has_joined = cpg_join(g->handle, &group) == CS_OK;
 }
@@ -176,8 +181,11 @@ static enum hold_reason boot_wait_look(struct hold *h, struct groups *groups)
 		f.status = &s->arb;
 		f.node_count = s->node_count;
 	}
-	follow_readiness(groups, hold_is_ready(h, &f));
-	read_groups(&groups->handle, &f);
+	/* A request during a synchronisation would make corosync spin. */
+	if (!flowprobe_is_held_back(groups->probe)) {
+		follow_readiness(groups, hold_is_ready(h, &f));
+		read_groups(&groups->handle, &f);
+	}
 	return hold_look(h, &f);
 }
 
