@@ -42,6 +42,14 @@ static bool runs_pacemaker(const struct pair *p)
 					  p->now_ms - p->start_ms);
 }
 
+/* While the bridge is lost, the peer must not take this node's Pacemaker for stopped. */
+static bool may_run_pacemaker(const struct pair *p)
+{
+	bool has_lost_bridge = !p->bridge.connected && p->last.bridge.was_connected;
+
+	return runs_pacemaker(p) || (has_lost_bridge && !unable_ends_pacemaker(p->unable));
+}
+
 static bool watches_roles(const struct pair *p)
 {
 	return p->policy.cold_start != COLD_START_ANY && p->bridge.has_roles;
@@ -126,7 +134,7 @@ bool last_bars(const struct pair *p)
 /* Each change of a flag costs a hello, and only promoted roles need them. */
 uint8_t last_hello_flags(const struct pair *p)
 {
-	bool lacks_pacemaker = p->bridge.has_roles && !runs_pacemaker(p);
+	bool lacks_pacemaker = p->bridge.has_roles && !may_run_pacemaker(p);
 
 	return (uint8_t)((claims_to_be_last(p) ? HELLO_LAST : 0) |
 			 (lacks_pacemaker ? HELLO_NO_PACEMAKER : 0) |

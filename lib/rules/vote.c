@@ -109,8 +109,7 @@ struct voter_order vote_turn_on(const struct publication *p, struct voter_state 
 	/* Poll the yes at once, without a ring test: corosync's synchronisation waits for the first
 	 * poll, and messages keep their order meanwhile, so the yes cannot replace a later "no".
 	 * But if there was a poll in this ring already, corosync no longer waits. The
-	 * synchronisation may then end before this yes arrives, so it can be queued as any other.
-	 */
+	 * synchronisation may then end before this yes arrives, and the yes can be queued. */
 	if (test == RING_TEST_SYNC && !s->polled && !s->asks_cover)
 		return order_poll(ANSWER_YES, false, p, s, now_ms);
 	if (test == RING_TEST_SYNC || test == RING_TEST_PASSED || !RULE(a_yes_waits_for_the_ring)) {
