@@ -23,6 +23,10 @@
 /* It loses power in the moment of its promotion, and comes back without Pacemaker. */
 #define UNRECORDED_SUCCESSOR_IS_LATE GETS(PRIMARY, NO_POWER, 60), WAIT(1), UNTIL(has_a_primary), \
 	GETS(STANDBY, NO_POWER, 10), GETS(STANDBY, LATE, 500), WAIT(520)
+/* Both Pacemakers start. The former primary wins a split, cannot fence, and boots first. */
+#define ONE_OF_TWO_MARKS_WINS UNTIL(all_have_joined), GETS(NOBODY, NO_FENCING, 100), \
+	GETS(STANDBY, ISOLATED, 100), GETS(STANDBY, CUT_OFF, 100), WAIT(80), GETS(PRIMARY, NO_POWER, 10), \
+	GETS(STANDBY, NO_POWER, 250), WAIT(300)
 /* To find another seed, play random schedules without that rule. */
 #define SEED(rule_, seed_) { .rule = #rule_, .arbiter = SLOTS, .seed = (seed_) }
 
@@ -172,15 +176,15 @@ const struct data_story data_stories[] = {
 		GETS(ONE_STANDBY, CUT_OFF, 10), WAIT(1.4), GETS(STANDBY, NO_POWER, 60), GETS(ONE_STANDBY, NO_POWER, 200), WAIT(250) } },
 	{ "a_primary_records_its_role", SLOTS, 2, .step = { UNSEEN_PRIMARY_VISITS } },
 	{ "an_unseen_mark_stays", SLOTS, 2, .step = { UNSEEN_PRIMARY_VISITS } },
-	{ "an_unseen_mark_stays", SLOTS, 2, .step = {
+	{ "an_unseen_mark_stays,a_marked_standby_keeps_its_record", SLOTS, 2, .step = {
 		STANDBY_IS_AWAY(40), GETS(NOBODY, NO_ARBITER, 110), WAIT(40), GETS(PRIMARY, NO_PACEMAKER, 30),
 		WAIT(60), GETS(PRIMARY, LAGGING, 200), WAIT(3), GETS(PRIMARY, NO_POWER, 20),
 		GETS(STANDBY, NO_POWER, 10), GETS(PRIMARY, SLOW_PROMOTION, 150), WAIT(140),
 		GETS(PRIMARY, NO_POWER, 10), GETS(STANDBY, NO_POWER, 200), WAIT(250) } },
 	{ "an_unseen_primary_outdates", SLOTS, 2, .step = {
-		GETS(STANDBY, CUT_OFF, 300), WAIT(60), GETS(PRIMARY, NO_PACEMAKER, 30), WAIT(100),
-		GETS(PRIMARY, LAGGING, 5), WAIT(3), GETS(PRIMARY, NO_POWER, 10),
-		GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(500) } },
+		GETS(PRIMARY, NO_PACEMAKER, 20), WAIT(60), GETS(NOBODY, NO_ARBITER, 130), GETS(PRIMARY, NO_POWER, 10),
+		GETS(STANDBY, NO_POWER, 10), WAIT(110), GETS(STANDBY, LAGGING, 5), WAIT(3),
+		GETS(STANDBY, NO_POWER, 10), GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(500) } },
 	{ "an_unheard_member_outdates", SLOTS, 2, .step = {
 		GETS(STANDBY, CUT_OFF, 200), WAIT(60), GETS(PRIMARY, NO_PACEMAKER, 150), WAIT(100),
 		ALL_LOSE_POWER(10, FOR_GOOD), WAIT(500) } },
@@ -206,6 +210,13 @@ const struct data_story data_stories[] = {
 		GETS(PRIMARY, CUT_OFF, 100), WAIT(60), ALL_LOSE_POWER(200, 10), WAIT(250) } },
 	{ "a_visit_does_not_count", SLOTS, 2, .step = {
 		GETS(PRIMARY, NO_POWER, 90), WAIT(50), GETS(STANDBY, NO_CLUSTER, 20), GETS(STANDBY, LATE, 100),
+	{ "a_later_grant_ends_the_mark", SLOTS, 2, .step = {
+		GETS(PRIMARY, ISOLATED, 100), GETS(PRIMARY, CUT_OFF, 130), WAIT(60), ALL_LOSE_POWER(10, 10),
+		WAIT(5), UNTIL(ring_is_whole), GETS(STANDBY, SLOW_PROMOTION, 60), GETS(PRIMARY, SLOW_PROMOTION, 60),
+		WAIT(10), ONE_OF_TWO_MARKS_WINS } },
+	{ "a_marked_standby_keeps_its_record", SLOTS, 2, .step = {
+		GETS(NOBODY, NO_ARBITER, 130), WAIT(60), GETS(PRIMARY, NO_PACEMAKER, 100), WAIT(50),
+		ALL_LOSE_POWER(25, 25), WAIT(5), ONE_OF_TWO_MARKS_WINS } },
 		GETS(PRIMARY, LATE, 200), WAIT(130), GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), WAIT(300) } },
 	{ "a_waiting_ring_is_not_ahead", SLOTS, 2, .step = {
 		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 60), WAIT(50), GETS(PRIMARY, NO_POWER, 200),
