@@ -120,29 +120,29 @@ struct commits {
 
 /* What the judge of waits knows of a node. */
 struct right {
-	bool now;	      /* it may serve at once */
-	bool after_boot;      /* also after a stop or a boot */
-	bool after_wait;      /* it may serve after five minutes */
-	bool is_ahead;	      /* it was the primary until its standby's Pacemaker ended */
-	bool was_primary;     /* and no other node has been since */
-	bool has_lost;	      /* another side has had quorum, and it has not been back */
-	bool was_previous;    /* its release in the last tick */
-	bool is_unmet;	      /* since its upgrade, it has not met its peer */
-	bool peer_is_joining; /* when it was last seen */
-	bool peer_is_stale;   /* its primary could not change its files */
-	uint32_t partition;   /* the nodes that it can talk to */
-	uint64_t reach_ms;    /* since when it reaches the arbiter beside the primary */
-	uint64_t quiet_ms;    /* since when no qarbd or bridge has been restarted */
-	uint64_t behind_ms;   /* since when it is held beside a Pacemaker that runs */
-	uint64_t holds_ms;    /* until then, a qnetd may keep its lone vote for it */
-	uint64_t last_ms;     /* since when it has been the last node */
-	uint64_t away_ms;     /* since when it is off, while the last primary is on */
-	uint64_t blind_ms;    /* since when it has had neither the primary nor quorum */
-	uint64_t ready_ms;    /* since when nothing keeps it from serving */
-	uint64_t meets_ms;    /* since when its qarbd has a ring that works */
-	uint64_t leads_ms;    /* since when its standby could record that it is the primary */
-	uint64_t late_ms;     /* since when it waits only for that standby's Pacemaker */
-	uint64_t able_ms;     /* the same, except for a member whose Pacemaker is late */
+	bool now;		/* it may serve at once */
+	bool after_boot;	/* also after a stop or a boot */
+	bool after_wait;	/* it may serve after five minutes */
+	bool is_ahead;		/* it was the primary until its standby's Pacemaker ended */
+	bool was_primary;	/* and no other node has been since */
+	bool has_lost;		/* another side has had quorum, and it has not been back */
+	bool was_previous;	/* its release in the last tick */
+	bool is_unmet;		/* since its upgrade, it has not met its peer */
+	bool peer_is_joining;	/* when it was last seen */
+	const char *known_wait; /* the known fault that would explain a wait, or nullptr */
+	uint32_t partition;	/* the nodes that it can talk to */
+	uint64_t reach_ms;	/* since when it reaches the arbiter beside the primary */
+	uint64_t quiet_ms;	/* since when no qarbd or bridge has been restarted */
+	uint64_t behind_ms;	/* since when it is held beside a Pacemaker that runs */
+	uint64_t holds_ms;	/* until then, a qnetd may keep its lone vote for it */
+	uint64_t last_ms;	/* since when it has been the last node */
+	uint64_t away_ms;	/* since when it is off, while the last primary is on */
+	uint64_t blind_ms;	/* since when it has had neither the primary nor quorum */
+	uint64_t ready_ms;	/* since when nothing keeps it from serving */
+	uint64_t meets_ms;	/* since when its qarbd has a ring that works */
+	uint64_t leads_ms;	/* since when its standby could record that it is the primary */
+	uint64_t late_ms;	/* since when it waits only for that standby's Pacemaker */
+	uint64_t able_ms;	/* the same, except for a member whose Pacemaker is late */
 };
 
 struct data {
@@ -216,7 +216,7 @@ struct data_story {
 /* Each text is nullptr, or valid until the next schedule. */
 struct outcome {
 	const char *violation;	 /* the first one */
-	const char *known_fault; /* it has lost commits, which no cost or limit excuses */
+	const char *known_fault; /* it explains a loss or a wait that no cost or limit excuses */
 };
 
 /* stories.c. The last one has no rule. */

@@ -74,7 +74,7 @@ static void follow_primary(struct data *d, uint32_t primary)
 			r->has_lost = has_quorum_without(d, i) ||
 				      (r->has_lost && p->view.members != machines_ring(d, i));
 			r->was_primary = true;
-			r->peer_is_stale = false;
+			r->known_wait = nullptr;
 			r->now = !r->has_lost;
 			continue;
 		}
@@ -83,7 +83,10 @@ static void follow_primary(struct data *d, uint32_t primary)
 		else if ((p->view.members & bit_of(i)) == 0)
 			r->now = false;
 		r->was_primary = r->after_boot = false;
-		r->peer_is_stale = (d->commits.stale & bit_of(primary)) != 0;
+		r->known_wait = nullptr;
+		/* A record that cannot be removed would let both nodes start alone. */
+		if ((d->commits.stale & bit_of(primary)) != 0)
+			r->known_wait = "a standby waits: the disk of its primary was read-only";
 		/* The arbiter must know of such a standby, and of its primary. */
 		is_known = track(d, &r->reach_ms,
 				 machines_use_arbiter(d, i) &&
@@ -133,8 +136,7 @@ static bool steps_back_unheard(const struct data *d, uint32_t i)
 	return false;
 }
 
-/* during-a-decision: the peer is lost during an upgrade, and the previous release leaves no heir.
- */
+/* The previous release leaves no heir. */
 static void follow_upgrade(struct data *d, uint32_t i)
 {
 	const struct machine *m = &d->machine[i];
@@ -145,8 +147,8 @@ static void follow_upgrade(struct data *d, uint32_t i)
 	r->is_unmet |= r->was_previous && !m->view.is_previous;
 	r->was_previous = m->view.is_previous;
 	if (r->is_unmet && !m->view.quorate)
-		r->now = r->is_unmet = false;
-	if (track(d, &r->meets_ms, meets) >= HELLO_MS || !host_has_qnetd)
+		r->known_wait = "a node waits: its peer was lost during the upgrade";
+	if (track(d, &r->meets_ms, meets) >= HELLO_MS)
 		r->is_unmet = false;
 }
 
@@ -185,18 +187,18 @@ static void follow_node(struct data *d, uint32_t i)
 		r->after_boot = false;
 		r->after_wait &= r->now;
 	}
-	follow_upgrade(d, i);
+	if (host_has_qnetd)
+		follow_upgrade(d, i);
 	if (has_quorum_without(d, i) && m->role != ROLE_PRIMARY)
 		r->was_primary = false;
 	if (has_quorum_without(d, i) || is_in_contest(d, i))
 		r->now = r->after_boot = r->after_wait = false;
 }
 
-/* A record that cannot be removed would let both nodes start alone. */
 static void blame_wait(struct data *d, uint32_t i, const char *why)
 {
-	if (d->right[i].peer_is_stale)
-		d->known_fault = "a standby waits: the disk of its primary was read-only";
+	if (d->right[i].known_wait != nullptr)
+		d->known_fault = d->right[i].known_wait;
 	else
 		data_blame(d, "a node waits needlessly: node %u %s", i + 1, why);
 }
