@@ -278,8 +278,10 @@ static bool may_be_promoted(const struct pair *p)
 
 	if (!is_heir(p) || !RULE(old_data_goes_before_a_promotion))
 		return false;
+	/* Without waiting for the vote: corosync has just stored its ring, so the disk works now.
+	 */
 	if (is_alone(p))
-		return has_vote(p);
+		return true;
 	return ring_same(&its->ring, &p->view.ring) && !peer_is_primary(its) &&
 	       !peer_runs_without_qarbd(p);
 }

@@ -79,14 +79,11 @@ static const char *find_excuse(const struct data *d, const struct batch *b, uint
 	return nullptr;
 }
 
-/* Node i could not record the writer's promotion, or has waited in vain for a writer that could
- * not. */
-static const char *find_known_fault(const struct data *d, const struct batch *b, uint32_t i)
+/* Node i could not record that another Pacemaker runs. */
+static const char *find_known_fault(const struct data *d, uint32_t i)
 {
-	bool is_known = (d->commits.stale & bit_of(i)) != 0 ||
-			(host_has_qnetd && b->is_unrecorded && b->lack[i].has_waited);
-
-	return is_known ? "commits are lost: the disk was read-only" : nullptr;
+	return (d->commits.stale & bit_of(i)) != 0 ? "commits are lost: the disk was read-only"
+						   : nullptr;
 }
 
 static void remove_batches(struct data *d, bool (*goes)(const struct data *, const struct batch *))
@@ -135,7 +132,7 @@ static void excuse_failover(struct data *d, struct batch *b, uint32_t i)
 	if (excuse != nullptr)
 		data_say(d, i, "may lose the commits since %u (%s)", (unsigned)b->begin_ms, excuse);
 	else if (b->known_fault == nullptr)
-		b->known_fault = find_known_fault(d, b, i);
+		b->known_fault = find_known_fault(d, i);
 }
 
 /* returns: the nodes whose Pacemaker runs or is about to, unless node i can know that it shuts
@@ -221,7 +218,7 @@ static void judge_loss(struct data *d, struct batch *b, uint32_t i)
 	if (b->may_be_lost || (!is_needless && find_excuse(d, b, i) != nullptr))
 		return;
 	if (!is_needless && b->known_fault == nullptr)
-		b->known_fault = find_known_fault(d, b, i);
+		b->known_fault = find_known_fault(d, i);
 	if (b->known_fault != nullptr)
 		d->known_fault = b->known_fault;
 	else
@@ -265,7 +262,6 @@ static void acknowledge(struct data *d, uint32_t primary)
 		.begin_ms = d->now_ms,
 		.end_ms = d->now_ms,
 		.by_previous = d->machine[primary].view.is_previous,
-		.is_unrecorded = has(d, primary, READ_ONLY),
 	};
 	uint32_t changed = 0;
 
@@ -287,7 +283,6 @@ static void acknowledge(struct data *d, uint32_t primary)
 	    newest->holders == b.holders && newest->begin_ms >= d->machine[primary].role_ms &&
 	    changed == 0) {
 		newest->end_ms = d->now_ms;
-		newest->is_unrecorded &= b.is_unrecorded;
 		return;
 	}
 	CHECK(c->count < DATA_BATCHES_MAX);

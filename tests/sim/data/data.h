@@ -31,7 +31,8 @@ enum trouble_kind {
 	NO_BRIDGE,
 	ISOLATED,
 	CUT_OFF,
-	READ_ONLY,
+	READ_ONLY,  /* qarbd cannot change its files */
+	NO_RING_ID, /* nor can corosync, which then ends with its next ring */
 	LAGGING,
 	LATE, /* Pacemaker does not come to its hold */
 	SLOW_PROMOTION,
@@ -93,7 +94,6 @@ struct batch {
 	uint64_t promoted_ms, begin_ms, end_ms;
 	bool by_previous;	 /* the writer had the previous release, which keeps no record */
 	bool is_shown;		 /* the writer could tell the others that it is the primary */
-	bool is_unrecorded;	 /* its disk was read-only all the time */
 	bool may_be_lost;	 /* a cost or a limit excuses it */
 	const char *known_fault; /* or else this explains its loss */
 	struct lack lack[DATA_NODES_MAX];

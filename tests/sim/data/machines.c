@@ -96,6 +96,15 @@ static void follow_power(struct data *d, uint32_t i)
 	m->bridge_ms = 0;
 }
 
+/* corosync exits if it cannot store the id of a new ring. The node returns with a repaired disk. */
+static void follow_ring(struct data *d, uint32_t i, uint32_t members_before)
+{
+	struct machine *m = &d->machine[i];
+
+	if (m->view.members != 0 && m->view.members != members_before && has(d, i, NO_RING_ID))
+		m->until_ms[NO_POWER] = max_u64(m->until_ms[NO_POWER], m->until_ms[NO_RING_ID]);
+}
+
 static uint64_t lateness_ms(struct data *d)
 {
 	static const uint32_t most_s[] = { 3, 3, 3, 3, 3, 20, 20, 90, 90, 500 };
@@ -139,6 +148,7 @@ void machines_run(struct data *d)
 
 		m->view = host_view(i);
 		m->quorum = m->view.quorate ? m->view.members : 0;
+		follow_ring(d, i, before.members);
 		follow_power(d, i);
 		m->view = host_view(i);
 		if (m->view.members != before.members || m->view.quorate != before.quorate)

@@ -87,9 +87,9 @@ static uint64_t some_ms(struct data *d)
 static void begin(struct data *d, uint32_t i, enum trouble_kind kind, uint64_t for_ms)
 {
 	static const char *const words[TROUBLE_KINDS] = {
-		"no power",	  "no cluster", "no Pacemaker", "no qarbd", "no bridge",
-		"isolated",	  "cut off",	"read-only",	"lagging",  "late",
-		"slow promotion", "no arbiter", "no fencing",
+		"no power", "no cluster",     "no Pacemaker", "no qarbd",   "no bridge",
+		"isolated", "cut off",	      "read-only",    "no ring id", "lagging",
+		"late",	    "slow promotion", "no arbiter",   "no fencing",
 	};
 
 	data_say(d, i, "FAULT %s for %u ms", words[kind], (unsigned)for_ms);
@@ -223,7 +223,10 @@ static void lose_switch(struct data *d, uint32_t i)
 
 static void turn_read_only(struct data *d, uint32_t i)
 {
-	begin(d, i, READ_ONLY, some_ms(d));
+	uint64_t for_ms = some_ms(d);
+
+	begin(d, i, READ_ONLY, for_ms);
+	begin(d, i, NO_RING_ID, for_ms);
 }
 
 /* The administrator keeps the other nodes off for at least a minute. */

@@ -128,6 +128,10 @@ const struct data_story data_stories[] = {
 		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 500), WAIT(520) } },
 	{ "only_an_outdated_peer_is_given_up", QNETD, 2, .step = { UNRECORDED_SUCCESSOR_IS_LATE } },
 	{ "old_data_goes_before_a_promotion", QNETD, 2, .step = { UNRECORDED_SUCCESSOR_IS_LATE } },
+	{ "old_data_goes_before_a_promotion", QNETD, 2, .step = {
+		GETS(NOBODY, NO_ARBITER, 60), WAIT(5), GETS(PRIMARY, NO_POWER, 200), WAIT(30),
+		GETS(STANDBY, READ_ONLY, 150), GETS(STANDBY, NO_RING_ID, 150), WAIT(140),
+		GETS(STANDBY, NO_POWER, 20), GETS(STANDBY, LATE, 500), WAIT(520) } },
 	{ "a_pacemaker_without_qarbd_counts", QNETD, 2, .step = {
 		GETS(STANDBY, NO_DAEMON, 80), WAIT(5), GETS(PRIMARY, NO_PACEMAKER, 75), WAIT(70),
 		ALL_LOSE_POWER(10, 10), GETS(STANDBY, LATE, 500), WAIT(520) } },
@@ -206,10 +210,6 @@ const struct data_story data_stories[] = {
 		GETS(STANDBY, NO_BRIDGE, 2), WAIT(1), GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(620) } },
 	SEED(a_later_primary_outdates_at_a_boot, 5560),
 	SEED(a_mark_is_no_role, 57021727),
-	{ "a_decision_ahead_skips_no_cold_start,a_barred_holder_is_held", SLOTS, 2, .step = {
-		GETS(PRIMARY, CUT_OFF, 100), WAIT(60), ALL_LOSE_POWER(200, 10), WAIT(250) } },
-	{ "a_visit_does_not_count", SLOTS, 2, .step = {
-		GETS(PRIMARY, NO_POWER, 90), WAIT(50), GETS(STANDBY, NO_CLUSTER, 20), GETS(STANDBY, LATE, 100),
 	{ "a_later_grant_ends_the_mark", SLOTS, 2, .step = {
 		GETS(PRIMARY, ISOLATED, 100), GETS(PRIMARY, CUT_OFF, 130), WAIT(60), ALL_LOSE_POWER(10, 10),
 		WAIT(5), UNTIL(ring_is_whole), GETS(STANDBY, SLOW_PROMOTION, 60), GETS(PRIMARY, SLOW_PROMOTION, 60),
@@ -217,6 +217,10 @@ const struct data_story data_stories[] = {
 	{ "a_marked_standby_keeps_its_record", SLOTS, 2, .step = {
 		GETS(NOBODY, NO_ARBITER, 130), WAIT(60), GETS(PRIMARY, NO_PACEMAKER, 100), WAIT(50),
 		ALL_LOSE_POWER(25, 25), WAIT(5), ONE_OF_TWO_MARKS_WINS } },
+	{ "a_decision_ahead_skips_no_cold_start,a_barred_holder_is_held", SLOTS, 2, .step = {
+		GETS(PRIMARY, CUT_OFF, 100), WAIT(60), ALL_LOSE_POWER(200, 10), WAIT(250) } },
+	{ "a_visit_does_not_count", SLOTS, 2, .step = {
+		GETS(PRIMARY, NO_POWER, 90), WAIT(50), GETS(STANDBY, NO_CLUSTER, 20), GETS(STANDBY, LATE, 100),
 		GETS(PRIMARY, LATE, 200), WAIT(130), GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), WAIT(300) } },
 	{ "a_waiting_ring_is_not_ahead", SLOTS, 2, .step = {
 		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 60), WAIT(50), GETS(PRIMARY, NO_POWER, 200),

@@ -105,7 +105,7 @@ inline run_alone()
 
 #define HAS_NEWER_DATA \
 	(!ME.old_data && ((PEER.old_data && !ASKS(PEER)) || !RULE(only_an_outdated_peer_is_given_up)))
-#define MAY_BE_PROMOTED (ME.heir && (ME.together -> ME.heard && !ME.its_primary : ME.vote))
+#define MAY_BE_PROMOTED (ME.heir && (!ME.together || (ME.heard && !ME.its_primary)))
 
 inline last_run()
 {
