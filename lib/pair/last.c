@@ -15,10 +15,7 @@
 
 #include "model/weight.h"
 
-enum {
-	LOGIN_AWAITED_MS = 5000,
-	LOOK_MS = 3000, /* qarbd looks for the peer's Pacemaker once a second */
-};
+enum { LOGIN_AWAITED_MS = 5000 };
 
 static bool is_primary(const struct pair *p)
 {
@@ -36,18 +33,15 @@ static bool peer_runs_pacemaker(const struct pair_hello *its)
 	return (its->flags & HELLO_NO_PACEMAKER) == 0 && !unable_ends_pacemaker(its->unable);
 }
 
-static bool runs_pacemaker(const struct pair *p)
+static enum pacemaker_run own_pacemaker(const struct pair *p)
 {
-	return bridge_facts_run_pacemaker(&p->bridge, &p->last.bridge, p->unable,
-					  p->now_ms - p->start_ms);
+	return bridge_facts_pacemaker(&p->bridge, &p->last.bridge, p->unable,
+				      p->now_ms - p->start_ms);
 }
 
-/* While the bridge is lost, the peer must not take this node's Pacemaker for stopped. */
-static bool may_run_pacemaker(const struct pair *p)
+static bool runs_pacemaker(const struct pair *p)
 {
-	bool has_lost_bridge = !p->bridge.connected && p->last.bridge.was_connected;
-
-	return runs_pacemaker(p) || (has_lost_bridge && !unable_ends_pacemaker(p->unable));
+	return own_pacemaker(p) == PACEMAKER_RUN_YES;
 }
 
 static bool watches_roles(const struct pair *p)
@@ -134,7 +128,7 @@ bool last_bars(const struct pair *p)
 /* Each change of a flag costs a hello, and only promoted roles need them. */
 uint8_t last_hello_flags(const struct pair *p)
 {
-	bool lacks_pacemaker = p->bridge.has_roles && !may_run_pacemaker(p);
+	bool lacks_pacemaker = p->bridge.has_roles && own_pacemaker(p) == PACEMAKER_RUN_NO;
 
 	return (uint8_t)((claims_to_be_last(p) ? HELLO_LAST : 0) |
 			 (lacks_pacemaker ? HELLO_NO_PACEMAKER : 0) |
@@ -195,7 +189,7 @@ static void follow_record(struct pair *p, const struct pair_hello *its)
 /* No hello then shows its role, and it records no promotion. */
 static bool peer_runs_without_qarbd(const struct pair *p)
 {
-	return p->peer.absent_ms != 0 && p->now_ms >= p->peer.absent_ms + LOOK_MS &&
+	return p->peer.absent_ms != 0 && p->now_ms >= p->peer.absent_ms + OTHERS_SEEN_MS &&
 	       p->bridge.others_run && RULE(a_pacemaker_without_qarbd_counts);
 }
 
@@ -304,7 +298,7 @@ void last_run(struct pair *p)
 	if (last_bars(p))
 		silence_end(p);
 	wake_at(p, p->start_ms + BRIDGE_AWAITED_MS);
-	wake_at(p, p->peer.absent_ms + LOOK_MS);
+	wake_at(p, p->peer.absent_ms + OTHERS_SEEN_MS);
 	wake_at(p, l->heir.until_ms);
 	wake_at(p, l->login_until_ms);
 }
