@@ -7,15 +7,10 @@
 
 has_record() { on "$1" test -e /var/lib/qarb/last-node; }
 
-# The next boot undoes this.
-make_records_read_only() {
-	on "$1" nsenter --target "$(main_pid "$1")" --mount sh -ec '
-		mount --bind /var/lib/qarb /var/lib/qarb
-		mount -o remount,bind,ro /var/lib/qarb'
+# make_read_only NODE UNIT DIRECTORY: until the next boot.
+make_read_only() {
+	on "$1" nsenter --target "$(main_pid "$1" "$2")" --mount sh -ec "mount --bind $3 $3; mount -o remount,bind,ro $3"
 }
-
-# shellcheck disable=SC2016 # for the shell of the node
-await_no_mark() { on "$1" timeout 60 sh -c 'while test -e /var/lib/qarb/old-data; do sleep 0.02; done'; }
 
 make_database
 start_at_boot
@@ -24,10 +19,12 @@ step "it may be promoted" within 30 has_saved_score node2 1000
 step "it knows that it is outdated" has_mark node2
 step "it will boot without Pacemaker" on node2 systemctl disable pacemaker
 
+step "the qnetd stops" on arbiter systemctl stop corosync-qnetd
 step "node1 dies" lose_power node1
-step "node2 removes its mark" await_no_mark node2
-step "it can record nothing more" make_records_read_only node2
-step "it is promoted" within 120 is_writable node2
+step "node2 removes its mark without the vote" within 60 not has_mark node2
+step "it can record nothing more" make_read_only node2 qarbd /var/lib/qarb
+step "the qnetd starts" on arbiter systemctl start corosync-qnetd
+step "node2 is promoted" within 120 is_writable node2
 step "it commits a row" sql node2 'insert into t default values'
 step "it has not recorded that it is the last node" not has_record node2
 step "it loses power" lose_power node2
@@ -44,3 +41,9 @@ step "Pacemaker is started on node2" on node2 systemctl start pacemaker
 step "it is the primary again" within 180 is_writable node2
 step "no commit is lost" has_rows node2 1
 step "no node has fenced itself" nobody_fenced_itself
+
+# So no node takes over whose disk was read-only before its primary died.
+step "corosync on node1 can store nothing more" make_read_only node1 corosync /var/lib/corosync
+step "node2 dies" lose_power node2
+step "that corosync ends with its new ring" within 60 logged node1 corosync 'store new ring id'
+step "it has failed" within 30 on node1 systemctl is-failed corosync
