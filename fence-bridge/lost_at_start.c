@@ -50,13 +50,13 @@ static struct members find_controllers(unsigned int *self)
 {
 	struct members found = {};
 	cpg_callbacks_t callbacks = {};
-	cpg_handle_t handle;
+	struct cpg_link link;
 
-	if (peer_name_check("cpg") != RC_OK || cpg_initialize(&handle, &callbacks) != CS_OK)
+	if (peer_name_check("cpg") != RC_OK || cpg_link_open(&link, &callbacks) != CS_OK)
 		return found;
-	if (cpg_local_get(handle, self) == CS_OK)
-		(void)controllers_find(handle, &found);
-	(void)cpg_finalize(handle);
+	if (cpg_local_get(link.handle, self) == CS_OK)
+		(void)controllers_find(&link, &found);
+	cpg_link_close(&link);
 	return found;
 }
 

@@ -3,11 +3,11 @@
 #ifndef QARB_CLIENT_CONTROLLERS_H
 #define QARB_CLIENT_CONTROLLERS_H
 
-#include <corosync/cpg.h>
-
+#include "client/cpg_link.h"
 #include "model/node.h"
 
-/* out: found, empty if corosync does not answer.  returns: whether it has answered. */
-bool controllers_find(cpg_handle_t handle, struct members *found);
+/* out: found, empty if corosync synchronises or does not answer.
+ * returns: whether it has answered. */
+bool controllers_find(const struct cpg_link *link, struct members *found);
 
 #endif

@@ -5,7 +5,6 @@
  */
 #include "qarbctl/node/boot_wait.h"
 
-#include <corosync/cpg.h>
 #include <signal.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -13,7 +12,7 @@
 
 #include "cib/fencing/fences_first.h"
 #include "cib/xml.h"
-#include "client/flowprobe.h"
+#include "client/cpg_link.h"
 #include "qarbctl/node/conf.h"
 #include "qarbctl/node/unit.h"
 #include "rules/hold.h"
@@ -41,8 +40,7 @@ enum {
 };
 
 struct groups {
-	cpg_handle_t handle; /* 0: there is no connection */
-	struct qb_ipcc_connection *probe;
+	struct cpg_link link;
 	bool has_joined; /* the group of the held nodes */
 };
 
@@ -107,37 +105,21 @@ static uint32_t awaited_by_configuration(void)
 	return unit_ask_standin() != UNIT_NO ? c.nodes.count : 0;
 }
 
-/* returns: a handle, or 0. */
-static cpg_handle_t connect_groups(void)
-{
-	static cpg_callbacks_t none;
-	cpg_handle_t handle = 0;
-
-	return cpg_initialize(&handle, &none) == CS_OK ? handle : 0;
-}
-
-static void disconnect_groups(cpg_handle_t *handle)
-{
-	if (*handle != 0)
-		(void)cpg_finalize(*handle);
-	*handle = 0;
-}
-
 /* The membership ends with the connection, and so with this process. */
 static void follow_readiness(struct groups *g, bool is_ready)
 {
 	static const struct cpg_name group = { sizeof(BOOT_WAIT_HELD_GROUP) - 1,
 					       BOOT_WAIT_HELD_GROUP };
+	static cpg_callbacks_t none;
 
 	if (g->has_joined && !is_ready)
-		disconnect_groups(&g->handle);
-	if (g->handle == 0) {
-		flowprobe_close(g->probe);
-		*g = (struct groups){ .probe = flowprobe_open() };
-		g->handle = connect_groups();
+		cpg_link_close(&g->link);
+	if (g->link.handle == 0) {
+		g->has_joined = false;
+		(void)cpg_link_open(&g->link, &none);
 	}
 	if (is_ready && !g->has_joined)
-		g->has_joined = cpg_join(g->handle, &group) == CS_OK;
+		g->has_joined = cpg_join(g->link.handle, &group) == CS_OK;
 }
 
 /* Pacemaker counts the final zero as part of a name. */
@@ -149,18 +131,18 @@ static bool group_is(const struct cpg_name *group, const char *name)
 }
 
 /* If corosync does not answer, no other node is known to be held or to run Pacemaker. */
-static void read_groups(cpg_handle_t *handle, struct hold_facts *f)
+static void read_groups(struct cpg_link *link, struct hold_facts *f)
 {
 	struct cpg_iteration_description_t member;
 	cpg_iteration_handle_t all;
 
-	switch (cpg_iteration_initialize(*handle, CPG_ITERATION_ALL, nullptr, &all)) {
+	switch (cpg_iteration_initialize(link->handle, CPG_ITERATION_ALL, nullptr, &all)) {
 	case CS_OK:
 		break;
 	case CS_ERR_TRY_AGAIN:
 		return;
 	default:
-		disconnect_groups(handle);
+		cpg_link_close(link);
 		return;
 	}
 	while (cpg_iteration_next(all, &member) == CS_OK) {
@@ -181,10 +163,9 @@ static enum hold_reason boot_wait_look(struct hold *h, struct groups *groups)
 		f.status = &s->arb;
 		f.node_count = s->node_count;
 	}
-	/* A request during a synchronisation would make corosync spin. */
-	if (!flowprobe_is_held_back(groups->probe)) {
+	if (!cpg_link_is_held_back(&groups->link)) {
 		follow_readiness(groups, hold_is_ready(h, &f));
-		read_groups(&groups->handle, &f);
+		read_groups(&groups->link, &f);
 	}
 	return hold_look(h, &f);
 }

@@ -25,9 +25,9 @@ static bool was_taken;
 static uint8_t sent[HELLO_SIZE_MAX];
 static size_t sent_size;
 
-cs_error_t cpg_initialize(cpg_handle_t *handle, cpg_callbacks_t *callbacks)
+cs_error_t cpg_link_open(struct cpg_link *link, cpg_callbacks_t *callbacks)
 {
-	*handle = 1;
+	link->handle = 1;
 	deliver = callbacks->cpg_deliver_fn;
 	return CS_OK;
 }
@@ -37,9 +37,8 @@ cs_error_t cpg_join(cpg_handle_t, const struct cpg_name *)
 	return CS_OK;
 }
 
-cs_error_t cpg_finalize(cpg_handle_t)
+void cpg_link_close(struct cpg_link *)
 {
-	return CS_OK;
 }
 
 cs_error_t cpg_fd_get(cpg_handle_t, int *fd)
@@ -68,7 +67,7 @@ enum rc corocall_result(const char *, unsigned int error)
 	return error == CS_OK ? RC_OK : RC_AGAIN;
 }
 
-bool controllers_find(cpg_handle_t, struct members *)
+bool controllers_find(const struct cpg_link *, struct members *)
 {
 	return false;
 }

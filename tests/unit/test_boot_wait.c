@@ -10,6 +10,7 @@
 #include <cmocka.h>
 
 #include "cib/xml.h"
+#include "fixture_flowprobe.h"
 #include "qarbctl/node/node.h"
 #include "qarbctl/node/boot_wait.h"
 #include "qarbctl/node/unit.h"
@@ -40,6 +41,7 @@ static const struct boot {
 	uint32_t quorum_s, ended_s, silent_s, corosync_restarts_s;
 	struct cpg_name group; /* node 1 is in it. Empty: that of the held nodes */
 	uint32_t group_s;
+	uint32_t sync_s, sync_end_s;
 	uint32_t start_s; /* the expected start of Pacemaker */
 } *boot;
 static uint64_t now_ms, joined_ms;
@@ -85,6 +87,7 @@ void __wrap_clock_sleep_ms(uint64_t ms)
 	/* Whoever asks during the hold gets its reason. */
 	assert_true(exists[REASON]);
 	now_ms += ms;
+	synchronises = has_passed(boot->sync_s) && !has_passed(boot->sync_end_s);
 	assert_false(has_passed(NEVER));
 }
 
@@ -188,6 +191,7 @@ cs_error_t __wrap_cpg_initialize(cpg_handle_t *handle, cpg_callbacks_t *)
 
 cs_error_t __wrap_cpg_join(cpg_handle_t, const struct cpg_name *group)
 {
+	assert_false(synchronises);
 	/* Release 1.1.0 waits in this group too. */
 	assert_string_equal(group->value, "qarb-ready");
 	joined_ms = now_ms;
@@ -197,6 +201,7 @@ cs_error_t __wrap_cpg_join(cpg_handle_t, const struct cpg_name *group)
 cs_error_t __wrap_cpg_iteration_initialize(cpg_handle_t, cpg_iteration_type_t,
 					   const struct cpg_name *, cpg_iteration_handle_t *)
 {
+	assert_false(synchronises);
 	is_listed = false;
 	if (has_passed(boot->corosync_restarts_s) && joined_ms == 0)
 		return CS_ERR_LIBRARY;
@@ -374,6 +379,16 @@ static void the_group_is_joined_again_after_a_restart_of_corosync(void **)
 	assert_in_range(joined_ms, 20000, 21000);
 }
 
+static void no_request_is_made_during_a_synchronisation(void **)
+{
+	static const struct boot cases[] = {
+		{ .sync_s = 10, .sync_end_s = 30, .group_s = 20, .start_s = 30 },
+		{ .sync_s = 10, .sync_end_s = 30, .quorum_s = 20, .start_s = 30 },
+	};
+
+	play(cases, ARRAY_SIZE(cases));
+}
+
 /* returns: the verbs that systemctl got for Pacemaker, whose job ends after start_s. */
 static const char *ask_for_start(bool booting, uint32_t start_s)
 {
@@ -414,6 +429,7 @@ int main(void)
 		cmocka_unit_test(the_group_is_joined_only_with_quorum),
 		cmocka_unit_test(a_member_that_is_not_ready_follows_a_running_pacemaker),
 		cmocka_unit_test(the_group_is_joined_again_after_a_restart_of_corosync),
+		cmocka_unit_test(no_request_is_made_during_a_synchronisation),
 		cmocka_unit_test(a_command_returns_after_ten_seconds_but_the_boot_waits),
 	};
 

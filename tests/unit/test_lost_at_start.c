@@ -16,6 +16,7 @@
 #include "client/peer.h"
 #include "fence-bridge/cib_link.h"
 #include "fence-bridge/lost_at_start.h"
+#include "fixture_flowprobe.h"
 
 #define WRAP(type, name, ...)                                                                      \
 	type __wrap_##name(__VA_ARGS__);                                                           \

@@ -13,6 +13,7 @@
 #include <stdlib.h>
 
 #include "client/peer.h"
+#include "fixture_flowprobe.h"
 #include "qarbd/service/service.h"
 #include "wire/evictwire.h"
 

@@ -43,17 +43,12 @@ static void cmap_config_on_change(cmap_handle_t, cmap_track_handle_t, int32_t, c
 	*cmap_config_changed = true;
 }
 
-bool cmap_config_is_held_back(void)
-{
-	return flowprobe_is_held_back(cmap_config_probe);
-}
-
 /* Call this before each request, because one that is held back makes corosync spin (flowprobe.c).
  * returns: false if a synchronisation does not end soon. */
 static bool cmap_config_may_ask(void)
 {
 	for (uint32_t i = 0; i < CMAP_CONFIG_HELD_BACK_TRIES; i++) {
-		if (!cmap_config_is_held_back())
+		if (!flowprobe_is_held_back(cmap_config_probe))
 			return true;
 		(void)usleep(CMAP_CONFIG_HELD_BACK_US);
 	}

@@ -27,7 +27,7 @@ enum {
 	PAIR_HELLO_SIZE_MAX = 128,
 };
 
-static cpg_handle_t cpg_messages_handle;
+static struct cpg_link cpg_messages_link;
 static void (*cpg_messages_take)(const struct hello_record *r, void *user);
 static void (*cpg_messages_pair_take)(const struct pair_heard *heard, void *user);
 static void *cpg_messages_user;
@@ -288,9 +288,10 @@ enum rc cpg_messages_connect(void (*take)(const struct hello_record *r, void *us
 	 * for an answer. */
 	if (peer_name_check("cpg") != RC_OK)
 		return RC_REFUSED;
-	if (COROCALL(cpg_initialize, &cpg_messages_handle, &callbacks) != RC_OK)
+	if (corocall_result("cpg_initialize", cpg_link_open(&cpg_messages_link, &callbacks)) !=
+	    RC_OK)
 		return RC_GONE;
-	rc = COROCALL(cpg_join, cpg_messages_handle, &group);
+	rc = COROCALL(cpg_join, cpg_messages_link.handle, &group);
 	if (rc != RC_OK)
 		cpg_messages_close();
 	return rc == RC_OK || rc == RC_AGAIN ? rc : RC_GONE;
@@ -298,24 +299,24 @@ enum rc cpg_messages_connect(void (*take)(const struct hello_record *r, void *us
 
 void cpg_messages_close(void)
 {
-	(void)cpg_finalize(cpg_messages_handle);
+	cpg_link_close(&cpg_messages_link);
 }
 
 bool cpg_messages_find_controllers(struct members *found)
 {
-	return controllers_find(cpg_messages_handle, found);
+	return controllers_find(&cpg_messages_link, found);
 }
 
 int cpg_messages_fd(void)
 {
 	int fd = -1;
 
-	return cpg_fd_get(cpg_messages_handle, &fd) == CS_OK ? fd : -1;
+	return cpg_fd_get(cpg_messages_link.handle, &fd) == CS_OK ? fd : -1;
 }
 
 enum rc cpg_messages_dispatch(void)
 {
-	cs_error_t e = cpg_dispatch(cpg_messages_handle, CS_DISPATCH_ALL);
+	cs_error_t e = cpg_dispatch(cpg_messages_link.handle, CS_DISPATCH_ALL);
 
 	return corocall_result("cpg_dispatch", e) == RC_OK || e == CS_ERR_TRY_AGAIN ? RC_OK
 										    : RC_GONE;
@@ -324,7 +325,7 @@ enum rc cpg_messages_dispatch(void)
 static enum rc cpg_messages_mcast(const struct codec *l)
 {
 	struct iovec v = { .iov_base = l->data, .iov_len = l->at };
-	enum rc rc = COROCALL(cpg_mcast_joined, cpg_messages_handle, CPG_TYPE_AGREED, &v, 1);
+	enum rc rc = COROCALL(cpg_mcast_joined, cpg_messages_link.handle, CPG_TYPE_AGREED, &v, 1);
 
 	return rc == RC_OK || rc == RC_GONE ? rc : RC_AGAIN;
 }

@@ -189,8 +189,7 @@ uint64_t hellos_watch_pacemakers(struct exchange *x)
 	if (now_ms < x->look_due_ms)
 		return x->look_due_ms;
 	x->look_due_ms = now_ms + EXCHANGE_LOOK_MS;
-	if (atomic_load(&x->m->lacks_roles) || cmap_config_is_held_back() ||
-	    !cpg_messages_find_controllers(&found))
+	if (atomic_load(&x->m->lacks_roles) || !cpg_messages_find_controllers(&found))
 		return x->look_due_ms;
 	others_run = found.count > (members_contain(&found, x->config->own_node_id) ? 1U : 0U);
 	if (atomic_exchange(&x->m->others_run, others_run) != others_run)
