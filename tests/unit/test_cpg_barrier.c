@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The group of the running commands, with a corosync that stops answering. */
+/* The group of the running commands, with a corosync that stops answering or synchronises. */
 #include <corosync/cpg.h>
 #include <setjmp.h>
 #include <stdarg.h>
@@ -11,6 +11,7 @@
 
 #include <cmocka.h>
 
+#include "fixture_flowprobe.h"
 #include "qarbctl/change/steps/cpg_barrier.h"
 #include "qarbctl/shared/ctl.h"
 #include "sys/child.h"
@@ -22,12 +23,13 @@ static enum fault {
 	MEMBERSHIP_BLOCKS,
 	MESSAGE_IS_PUT_OFF,
 	MESSAGE_IS_NOT_DELIVERED,
-	FAULT_COUNT
+	SYNCHRONISES_OFTEN, /* the faults above last for ever */
 } fault;
 static cpg_callbacks_t callbacks;
 static bool join_is_due;
 
 unsigned int __wrap_alarm(unsigned int seconds);
+void __wrap_clock_sleep_ms(uint64_t ms);
 cs_error_t __wrap_cpg_initialize(cpg_handle_t *h, cpg_callbacks_t *given);
 cs_error_t __wrap_cpg_local_get(cpg_handle_t h, unsigned int *id);
 cs_error_t __wrap_cpg_join(cpg_handle_t h, const struct cpg_name *group);
@@ -40,7 +42,20 @@ cs_error_t __wrap_cpg_mcast_joined(cpg_handle_t h, cpg_guarantee_t guarantee,
 /* A minute passes in 300 ms. */
 unsigned int __wrap_alarm(unsigned int seconds)
 {
-	return ualarm(seconds * 5000, 0);
+	return fault == SYNCHRONISES_OFTEN ? 0 : ualarm(seconds * 5000, 0);
+}
+
+void __wrap_clock_sleep_ms(uint64_t ms)
+{
+	synchronises = false;
+	(void)usleep((useconds_t)ms * 1000);
+}
+
+static void request(const char *name)
+{
+	if (synchronises)
+		COMMAND_FAIL(COMMAND_FAILED, "%s makes corosync spin", name);
+	synchronises = fault == SYNCHRONISES_OFTEN;
 }
 
 cs_error_t __wrap_cpg_initialize(cpg_handle_t *h, cpg_callbacks_t *given)
@@ -54,6 +69,7 @@ cs_error_t __wrap_cpg_initialize(cpg_handle_t *h, cpg_callbacks_t *given)
 
 cs_error_t __wrap_cpg_local_get(cpg_handle_t, unsigned int *id)
 {
+	request("cpg_local_get");
 	*id = 1;
 	return CS_OK;
 }
@@ -61,6 +77,7 @@ cs_error_t __wrap_cpg_local_get(cpg_handle_t, unsigned int *id)
 cs_error_t __wrap_cpg_join(cpg_handle_t h, const struct cpg_name *group)
 {
 	(void)h, (void)group;
+	request("cpg_join");
 	join_is_due = fault != JOIN_IS_NOT_DELIVERED;
 	return fault == JOIN_IS_PUT_OFF ? CS_ERR_TRY_AGAIN : CS_OK;
 }
@@ -82,6 +99,7 @@ cs_error_t __wrap_cpg_membership_get(cpg_handle_t h, struct cpg_name *group,
 	(void)h, (void)group, (void)member;
 	while (fault == MEMBERSHIP_BLOCKS)
 		(void)pause();
+	request("cpg_membership_get");
 	*count = 0;
 	return CS_OK;
 }
@@ -111,7 +129,7 @@ static void no_call_waits_for_ever(void **)
 {
 	const struct child_options o = { .function = meet, .timeout_ms = 5000 };
 
-	for (fault = 0; fault < FAULT_COUNT; fault++) {
+	for (fault = 0; fault < SYNCHRONISES_OFTEN; fault++) {
 		char *output;
 		int code = child_run((const char *const[]){ "meet", nullptr }, &o, &output);
 
@@ -122,9 +140,35 @@ static void no_call_waits_for_ever(void **)
 	}
 }
 
+static int look_for_claims(int, char **)
+{
+	static const struct config c = { .nodes = { .count = 1, .node_id = { 1 } } };
+	uint32_t self;
+
+	(void)cpg_barrier_join(&c.nodes, &self);
+	cpg_barrier_refuse_if_claimed(&c);
+	cpg_barrier_claim();
+	cpg_barrier_refuse_if_claimed(&c);
+	return COMMAND_DONE;
+}
+
+static void a_request_waits_for_the_end_of_a_synchronisation(void **)
+{
+	const struct child_options o = { .function = look_for_claims, .timeout_ms = 5000 };
+	char *output;
+
+	fault = SYNCHRONISES_OFTEN;
+	if (child_run((const char *const[]){ "look", nullptr }, &o, &output) != COMMAND_DONE)
+		fail_msg("%s", output);
+	free(output);
+}
+
 int main(void)
 {
-	const struct CMUnitTest tests[] = { cmocka_unit_test(no_call_waits_for_ever) };
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(no_call_waits_for_ever),
+		cmocka_unit_test(a_request_waits_for_the_end_of_a_synchronisation),
+	};
 
 	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

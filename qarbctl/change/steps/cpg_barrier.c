@@ -7,10 +7,10 @@
 #include "qarbctl/change/steps/cpg_barrier.h"
 
 #include <arpa/inet.h>
-#include <corosync/cpg.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "client/cpg_link.h"
 #include "qarbctl/change/tasks/corosync_timeout.h"
 #include "qarbctl/shared/ctl.h"
 #include "sys/clock.h"
@@ -21,7 +21,7 @@
 
 enum { PEERS_POLL_MS = 20, PEERS_NOTE_MS = 3000, PEERS_AWAIT_MS = 600000 };
 
-static cpg_handle_t handle;
+static struct cpg_link commands;
 static const struct nodelist *nodelist;
 static uint64_t self_bit, members, arrived; /* a bit for each index of a node */
 static uint32_t meeting;		    /* a digest of the change, plus 1 for each meeting */
@@ -85,12 +85,12 @@ static void require(cs_error_t error)
 				: "nothing was changed");
 }
 
-static void connect_to_corosync(cpg_handle_t *h, cpg_callbacks_t *callbacks)
+static void connect_to_corosync(struct cpg_link *l, cpg_callbacks_t *callbacks)
 {
 	cs_error_t error;
 
 	do
-		require(error = cpg_initialize(h, callbacks));
+		require(error = cpg_link_open(l, callbacks));
 	while (error != CS_OK);
 }
 
@@ -99,19 +99,21 @@ static uint32_t ask_own_id(void)
 	unsigned int id;
 	cs_error_t error;
 
-	do
-		require(error = cpg_local_get(handle, &id));
-	while (error != CS_OK);
+	do {
+		cpg_link_await(&commands);
+		require(error = cpg_local_get(commands.handle, &id));
+	} while (error != CS_OK);
 	return id;
 }
 
-static void join(cpg_handle_t h, const struct cpg_name *group)
+static void join(const struct cpg_link *l, const struct cpg_name *group)
 {
 	cs_error_t error;
 
-	do
-		require(error = cpg_join(h, group));
-	while (error != CS_OK);
+	do {
+		cpg_link_await(l);
+		require(error = cpg_join(l->handle, group));
+	} while (error != CS_OK);
 }
 
 /* Handle one event of the group, or sleep for a moment. */
@@ -120,7 +122,7 @@ static void dispatch(void)
 	if (awaited != nullptr)
 		cpg_barrier_refuse_if_claimed(awaited);
 	corosync_timeout_begin();
-	require(cpg_dispatch(handle, CS_DISPATCH_ONE_NONBLOCKING));
+	require(cpg_dispatch(commands.handle, CS_DISPATCH_ONE_NONBLOCKING));
 	corosync_timeout_end();
 }
 
@@ -132,13 +134,13 @@ bool cpg_barrier_join(const struct nodelist *nodes, uint32_t *self)
 
 	nodelist = nodes;
 	corosync_timeout_begin();
-	connect_to_corosync(&handle, &callbacks);
+	connect_to_corosync(&commands, &callbacks);
 	id = ask_own_id();
 	self_bit = bit_of(id);
 	if (self_bit == 0)
 		COMMAND_FAIL(COMMAND_FAILED, "this node, %u, is not in " CTL_CONFIG, id);
 	*self = (uint32_t)__builtin_ctzll(self_bit);
-	join(handle, &group);
+	join(&commands, &group);
 	while ((members & self_bit) == 0)
 		dispatch();
 	corosync_timeout_end();
@@ -159,11 +161,11 @@ void cpg_barrier_claim(void)
 {
 	const struct cpg_name group = { sizeof(PEERS_CLAIM) - 1, PEERS_CLAIM };
 	cpg_callbacks_t callbacks = { nullptr, nullptr };
-	cpg_handle_t claim;
+	static struct cpg_link claim;
 
 	corosync_timeout_begin();
 	connect_to_corosync(&claim, &callbacks);
-	join(claim, &group);
+	join(&claim, &group);
 	corosync_timeout_end();
 }
 
@@ -176,7 +178,8 @@ void cpg_barrier_refuse_if_claimed(const struct config *c)
 	uint32_t n;
 
 	corosync_timeout_begin();
-	error = cpg_membership_get(handle, &group, member, &count);
+	cpg_link_await(&commands);
+	error = cpg_membership_get(commands.handle, &group, member, &count);
 	corosync_timeout_end();
 	if (error != CS_OK || count == 0)
 		return;
@@ -228,7 +231,7 @@ uint32_t cpg_barrier_meet(uint32_t flags, uint64_t *lost)
 	arrived = gathered = 0;
 	corosync_timeout_begin();
 	do
-		require(error = cpg_mcast_joined(handle, CPG_TYPE_AGREED, &message, 1));
+		require(error = cpg_mcast_joined(commands.handle, CPG_TYPE_AGREED, &message, 1));
 	while (error != CS_OK);
 	while ((members & self_bit & ~arrived) != 0)
 		dispatch();
