@@ -10,7 +10,7 @@
 /* A hello that was sent before that says nothing about the ring. */
 enum { EXCHANGE_ECHO_MS = 250 };
 
-enum { EXCHANGE_NOTICE_MS = 1000, EXCHANGE_LOOK_MS = 1000 };
+enum { EXCHANGE_NOTICE_MS = 1000 };
 
 static void take_hello(const struct hello_record *r, void *user)
 {
@@ -174,27 +174,6 @@ uint64_t hellos_send_notice(struct exchange *x)
 	}
 	x->strangers.owes_notice = rc != RC_OK;
 	return rc == RC_AGAIN ? clock_now_ms() + EXCHANGE_NOTICE_MS : UINT64_MAX;
-}
-
-/* Corosync reports the changes of a group only to its members, and qarbd must not join that one. */
-uint64_t hellos_watch_pacemakers(struct exchange *x)
-{
-	uint64_t now_ms = clock_now_ms();
-	struct members found;
-	bool others_run;
-
-	/* With a qnetd, the peer's hellos show its Pacemaker. */
-	if (!x->joined || (x->peer_listens && !policy_has_slots(&x->config->policy)))
-		return UINT64_MAX;
-	if (now_ms < x->look_due_ms)
-		return x->look_due_ms;
-	x->look_due_ms = now_ms + EXCHANGE_LOOK_MS;
-	if (atomic_load(&x->m->lacks_roles) || !cpg_messages_find_controllers(&found))
-		return x->look_due_ms;
-	others_run = found.count > (members_contain(&found, x->config->own_node_id) ? 1U : 0U);
-	if (atomic_exchange(&x->m->others_run, others_run) != others_run)
-		shm_wake(x->m, PROC_DECIDER);
-	return x->look_due_ms;
 }
 
 uint64_t hellos_renew(struct exchange *x)
