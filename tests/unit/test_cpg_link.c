@@ -98,11 +98,11 @@ static void qarbd_looks_for_no_pacemaker_during_a_synchronisation(void **)
 	hellos_join(&x);
 	requests = 0;
 	synchronises = true;
-	assert_true(hellos_watch_pacemakers(&x) != UINT64_MAX);
+	assert_true(pacemakers_watch(&x) != UINT64_MAX);
 	assert_int_equal(requests, 0);
 	synchronises = false;
 	x.look_due_ms = 0;
-	(void)hellos_watch_pacemakers(&x);
+	(void)pacemakers_watch(&x);
 	assert_int_equal(requests, 1);
 }
 

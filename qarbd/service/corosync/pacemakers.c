@@ -4,10 +4,10 @@
 
 #include "sys/clock.h"
 
-enum { EXCHANGE_LOOK_MS = 1000 };
+enum { PACEMAKERS_LOOK_MS = 1000 };
 
 /* Corosync reports the changes of a group only to its members, and qarbd must not join that one. */
-uint64_t hellos_watch_pacemakers(struct exchange *x)
+uint64_t pacemakers_watch(struct exchange *x)
 {
 	uint64_t now_ms = clock_now_ms();
 	struct members found;
@@ -18,7 +18,7 @@ uint64_t hellos_watch_pacemakers(struct exchange *x)
 		return UINT64_MAX;
 	if (now_ms < x->look_due_ms)
 		return x->look_due_ms;
-	x->look_due_ms = now_ms + EXCHANGE_LOOK_MS;
+	x->look_due_ms = now_ms + PACEMAKERS_LOOK_MS;
 	if (atomic_load(&x->m->lacks_roles) || !cpg_messages_find_controllers(&found))
 		return x->look_due_ms;
 	others_run = found.count > (members_contain(&found, x->config->own_node_id) ? 1U : 0U);

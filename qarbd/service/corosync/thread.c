@@ -541,7 +541,7 @@ static void cluster_round(struct cluster *c)
 	has_suspects = strangers_watch(&c->exchange.strangers);
 	until_ms = hellos_send_decree(&c->exchange, has_suspects || cluster_must_correct_votes(c));
 	until_ms = min_u64(until_ms, hellos_send_notice(&c->exchange));
-	until_ms = min_u64(until_ms, hellos_watch_pacemakers(&c->exchange));
+	until_ms = min_u64(until_ms, pacemakers_watch(&c->exchange));
 	until_ms = min_u64(until_ms, hellos_renew(&c->exchange));
 	until_ms = min_u64(until_ms, cluster_watch_totem(c));
 	if (!c->map || !c->exchange.joined)
