@@ -24,8 +24,8 @@
 
 #include "base/util.h"
 #include "qarbd/shared/log.h"
-#include "qarbd/shared/proc.h"
 #include "sys/clock.h"
+#include "sys/thread.h"
 #include "sys/tracefile.h"
 #include "wire/trace/line.h"
 

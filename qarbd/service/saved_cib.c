@@ -13,9 +13,9 @@
 
 #include "config/sbd_cover.h"
 #include "qarbd/shared/log.h"
-#include "qarbd/shared/proc.h"
 #include "sys/clock.h"
 #include "sys/smallfile.h"
+#include "sys/thread.h"
 
 enum {
 	SAVED_CIB_INTERVAL_MS = 1000,

@@ -5,7 +5,6 @@
 #include <fcntl.h>
 #include <inttypes.h>
 #include <limits.h>
-#include <pthread.h>
 #include <sched.h>
 #include <signal.h>
 #include <stdio.h>
@@ -213,21 +212,6 @@ void proc_realtime(const struct config *c, _Atomic uint32_t *warned)
 		log_warning("real-time I/O priority not permitted (%s): continuing without it",
 			    strerror(errno));
 	proc_avoid_oom_kill(warned);
-}
-
-bool proc_start_thread(void *(*run)(void *user), void *user, size_t stack_size)
-{
-	pthread_attr_t attributes;
-	pthread_t thread;
-	bool started;
-
-	if (pthread_attr_init(&attributes) != 0)
-		return false;
-	(void)pthread_attr_setstacksize(&attributes, stack_size);
-	(void)pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
-	started = pthread_create(&thread, &attributes, run, user) == 0;
-	(void)pthread_attr_destroy(&attributes);
-	return started;
 }
 
 bool proc_start_ticks(int32_t pid, uint64_t *ticks)

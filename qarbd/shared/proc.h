@@ -52,9 +52,6 @@ void proc_schedule(const struct config *c, _Atomic uint32_t *warned);
 /* The real-time priority that proc_schedule() asks for. */
 uint32_t proc_priority(const struct config *c);
 
-/* Start a detached thread. */
-bool proc_start_thread(void *(*run)(void *user), void *user, size_t stack_size);
-
 /* Get the start time of a process, which distinguishes it from a later one with the same pid.
  * out: ticks, clock ticks since boot; 0 if the process does not exist or is a zombie.
  * returns: false if the time cannot be determined. */

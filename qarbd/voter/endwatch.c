@@ -12,8 +12,8 @@
 #include <sys/epoll.h>
 
 #include "qarbd/shared/log.h"
-#include "qarbd/shared/proc.h"
 #include "sys/clock.h"
+#include "sys/thread.h"
 
 enum { ENDWATCH_STACK = 256 * 1024 };
 

@@ -11,6 +11,7 @@
 #include "qarbd/shared/proc.h"
 #include "qarbd/worker/worker_ops.h"
 #include "sys/clock.h"
+#include "sys/thread.h"
 
 enum {
 	BUCKET_RESOLVE_S = 30,

@@ -12,6 +12,7 @@
 #include "qarbd/shared/latest.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
+#include "sys/thread.h"
 
 enum {
 	WITNESS_RESOLVE_S = 30,

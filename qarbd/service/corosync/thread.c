@@ -12,8 +12,8 @@
 #include "sys/clock.h"
 #include "sys/smallfile.h"
 #include "qarbd/shared/log.h"
-#include "qarbd/shared/proc.h"
 #include "client/qdevice.h"
+#include "sys/thread.h"
 
 enum {
 	CLUSTER_RETRY_MS = 500,

@@ -19,8 +19,8 @@
 #include "client/peer.h"
 #include "qarbd/service/ipc/server.h"
 #include "qarbd/shared/log.h"
-#include "qarbd/shared/proc.h"
 #include "sys/clock.h"
+#include "sys/thread.h"
 
 /* ---- users ---- */
 
