@@ -3,7 +3,7 @@
 
 #include <pthread.h>
 
-bool proc_start_thread(void *(*run)(void *user), void *user, size_t stack_size)
+bool thread_start(void *(*run)(void *user), void *user, size_t stack_size)
 {
 	pthread_attr_t attributes;
 	pthread_t thread;

@@ -5,6 +5,6 @@
 #include <stddef.h>
 
 /* Start a detached thread. */
-bool proc_start_thread(void *(*run)(void *user), void *user, size_t stack_size);
+bool thread_start(void *(*run)(void *user), void *user, size_t stack_size);
 
 #endif

@@ -219,7 +219,7 @@ void flight_recorder_open(struct shm *m)
 	/* A process that crashed has not saved its files. */
 	if (access(flight_recorder_name(recorder.number), F_OK) == 0)
 		ask_to_save();
-	if (!proc_start_thread(run_saver, m, RECORDER_STACK))
+	if (!thread_start(run_saver, m, RECORDER_STACK))
 		log_warning("flight recorder: cannot create a thread; events are not saved");
 	if (LATEST_COUNT(&m->config) != 0)
 		want_snapshot(); /* the decider's trace has already begun */

@@ -125,7 +125,7 @@ enum rc saved_cib_start(struct shm *m)
 {
 	uint64_t until_ms = clock_now_ms() + SAVED_CIB_START_MS;
 
-	if (!proc_start_thread(saved_cib_run, m, SAVED_CIB_STACK_SIZE))
+	if (!thread_start(saved_cib_run, m, SAVED_CIB_STACK_SIZE))
 		return RC_AGAIN;
 	while (LATEST_COUNT(&m->fences_first_reason) == 0 && clock_now_ms() < until_ms)
 		(void)poll(nullptr, 0, 1);

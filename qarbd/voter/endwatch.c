@@ -54,7 +54,7 @@ static void *endwatch_run(void *user)
 void endwatch_start(struct shm *m)
 {
 	endwatch_fd = epoll_create1(EPOLL_CLOEXEC);
-	if (endwatch_fd < 0 || !proc_start_thread(endwatch_run, m, ENDWATCH_STACK))
+	if (endwatch_fd < 0 || !thread_start(endwatch_run, m, ENDWATCH_STACK))
 		log_warning("qarbd-voter cannot start a thread: it may notice the end of corosync "
 			    "2 s late");
 }

@@ -249,8 +249,8 @@ static bool start(struct bucket_link *c)
 		c->bucket.context = c;
 		c->loaded = true;
 	}
-	c->resolves = c->resolves || proc_start_thread(run_resolver, c, BUCKET_STACK_SIZE);
-	c->reads_key = c->reads_key || proc_start_thread(run_key_reader, c, BUCKET_STACK_SIZE);
+	c->resolves = c->resolves || thread_start(run_resolver, c, BUCKET_STACK_SIZE);
+	c->reads_key = c->reads_key || thread_start(run_key_reader, c, BUCKET_STACK_SIZE);
 	return (c->resolves && c->reads_key) ||
 	       store_fail(s, FAILURE_OTHER, "a thread cannot be started");
 }

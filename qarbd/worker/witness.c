@@ -88,11 +88,10 @@ bool witness_link_start(struct witness_link *r, const char *device)
 	r->name.role = EXPORT_NODE;
 	memcpy(r->name.cluster, r->address.export, sizeof(r->name.cluster));
 	return sem_init(&connecting, 0, 0) == 0 &&
-	       proc_start_thread(run_resolver, &r->address, WITNESS_STACK_SIZE) &&
+	       thread_start(run_resolver, &r->address, WITNESS_STACK_SIZE) &&
 	       sem_init(&r->rekey.wake, 0, 0) == 0 && sem_init(&r->spare.wake, 0, 0) == 0 &&
-	       (r->address.host_count < 2 ||
-		proc_start_thread(spare_watch, r, WITNESS_STACK_SIZE)) &&
-	       (!r->address.tls || proc_start_thread(rekey_watch, r, WITNESS_STACK_SIZE));
+	       (r->address.host_count < 2 || thread_start(spare_watch, r, WITNESS_STACK_SIZE)) &&
+	       (!r->address.tls || thread_start(rekey_watch, r, WITNESS_STACK_SIZE));
 }
 
 static uint32_t backoff_ms(uint32_t ms, uint32_t times, uint32_t most)

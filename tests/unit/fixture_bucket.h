@@ -44,8 +44,8 @@ uint64_t __real_clock_now_ms(void);
 uint64_t __wrap_clock_now_ms(void);
 const char *__real_http_load(void);
 const char *__wrap_http_load(void);
-bool __real_proc_start_thread(void *(*run)(void *user), void *user, size_t stack_size);
-bool __wrap_proc_start_thread(void *(*run)(void *user), void *user, size_t stack_size);
+bool __real_thread_start(void *(*run)(void *user), void *user, size_t stack_size);
+bool __wrap_thread_start(void *(*run)(void *user), void *user, size_t stack_size);
 
 /* Whatever the name, no request leaves this machine. */
 int __wrap_getaddrinfo(const char *, const char *service, const struct addrinfo *hints,
@@ -64,9 +64,9 @@ const char *__wrap_http_load(void)
 	return world->no_libraries ? "no libcurl" : __real_http_load();
 }
 
-bool __wrap_proc_start_thread(void *(*run)(void *user), void *user, size_t stack_size)
+bool __wrap_thread_start(void *(*run)(void *user), void *user, size_t stack_size)
 {
-	return !world->no_threads && __real_proc_start_thread(run, user, stack_size);
+	return !world->no_threads && __real_thread_start(run, user, stack_size);
 }
 
 /* Wait for a condition.  returns: whether it came true. */

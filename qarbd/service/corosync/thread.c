@@ -584,7 +584,7 @@ enum rc corosync_thread_start(struct shm *m)
 		return RC_AGAIN;
 	c->m = m;
 	cmap_pair_recall(&c->cmap_pair, m);
-	if (proc_start_thread(cluster_run, c, CLUSTER_STACK))
+	if (thread_start(cluster_run, c, CLUSTER_STACK))
 		return RC_OK;
 	free(c);
 	return RC_AGAIN;

@@ -59,7 +59,7 @@ static void ipc_acl_refresh(void)
 	    atomic_exchange(&lookup_running, true))
 		return;
 	last_ms = now_ms;
-	if (!proc_start_thread(lookup_thread, nullptr, IPC_ACL_STACK))
+	if (!thread_start(lookup_thread, nullptr, IPC_ACL_STACK))
 		atomic_store(&lookup_running, false);
 }
 
