@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "arbiter/net/lookup.h"
 
-#include <pthread.h>
 #include <sched.h>
 #include <stdio.h>
 
 #include "sys/clock.h"
+#include "sys/thread.h"
 
 enum { LOOKUP_PAUSE_MS = 1000, LOOKUP_STACK_SIZE = 1024 * 1024 };
 
@@ -25,27 +25,12 @@ static void *lookup_thread(void *lookup)
 	return nullptr;
 }
 
-static bool lookup_start_thread(struct lookup *l)
-{
-	pthread_attr_t attributes;
-	pthread_t thread;
-	bool started;
-
-	if (pthread_attr_init(&attributes) != 0)
-		return false;
-	(void)pthread_attr_setstacksize(&attributes, LOOKUP_STACK_SIZE);
-	(void)pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
-	started = pthread_create(&thread, &attributes, lookup_thread, l) == 0;
-	(void)pthread_attr_destroy(&attributes);
-	return started;
-}
-
 static void lookup_begin(struct lookup *l, const char *host)
 {
 	(void)snprintf(l->name, sizeof(l->name), "%s", host);
 	l->found = l->hosts;
 	atomic_store(&l->done, false);
-	l->running = lookup_start_thread(l);
+	l->running = thread_start(lookup_thread, l, LOOKUP_STACK_SIZE);
 	/* Without an address, the caller has nothing better to do than to wait. */
 	if (!l->running && l->hosts.count == 0) {
 		l->running = true;
