@@ -51,6 +51,13 @@ bool config_suits_qdevice(const struct config_items *items)
 	return config_model_is_net(items);
 }
 
+enum cold_start config_default_cold_start(const struct config_items *items)
+{
+	if (config_suits_qdevice(items))
+		return COLD_START_LAST;
+	return (enum cold_start)config_keys[KEY_cold_start].fallback;
+}
+
 bool config_names_winner(const struct config_items *items)
 {
 	const char *key = config_suits_qdevice(items) ? DEVICE "net.tie_breaker"
@@ -103,7 +110,7 @@ static void net_refuse_slots(struct config_parser *p)
 		config_key_set(k, p->c, 0);
 	}
 	if (config_text(p, KEY_cold_start) == nullptr)
-		p->c->policy.cold_start = COLD_START_LAST;
+		p->c->policy.cold_start = config_default_cold_start(p->items);
 	if (p->c->policy.cold_start == COLD_START_ALL)
 		config_complain(p, KEY_cold_start, "must be any or last: " NEEDS_WITNESS);
 	if (p->c->watchdog[0] != 0)

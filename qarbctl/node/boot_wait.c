@@ -97,9 +97,11 @@ static uint32_t awaited_by_configuration(void)
 	(void)config_totem(&f.items, &c, &ignored);
 	if (conf_has(&f, QARB "cold_start", "any"))
 		return 0;
-	/* The default is any with a disk or a witness, and last with a qnetd. */
+	if (config_find(&f.items, QARB "cold_start") == nullptr &&
+	    config_default_cold_start(&f.items) == COLD_START_ANY)
+		return 0;
 	if (conf_has_slots(&f))
-		return config_find(&f.items, QARB "cold_start") != nullptr ? c.nodes.count : 0;
+		return c.nodes.count;
 	if (!config_suits_qdevice(&f.items) || c.nodes.count > QNETD_NODES_MAX)
 		return 0;
 	return unit_ask_standin() != UNIT_NO ? c.nodes.count : 0;
