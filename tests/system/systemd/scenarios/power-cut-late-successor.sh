@@ -43,7 +43,9 @@ step "no commit is lost" has_rows node2 1
 step "no node has fenced itself" nobody_fenced_itself
 
 # So no node takes over whose disk was read-only before its primary died.
-step "corosync on node1 can store nothing more" make_read_only node1 corosync /var/lib/corosync
-step "node2 dies" lose_power node2
-step "that corosync ends with its new ring" within 60 logged node1 corosync 'store new ring id'
-step "it has failed" within 30 on node1 systemctl is-failed corosync
+step "node1 was not prepared, and is switched off" within 120 test -e "${shared:?}/node1.off"
+step "node2 is alone" within 60 on node2 sh -c 'corosync-quorumtool -s | grep -E "^Nodes: +1$"'
+step "its corosync can store nothing more" make_read_only node2 corosync /var/lib/corosync
+step "node1 boots" switch_on node1
+step "that corosync ends with the new ring" within 60 logged node2 corosync 'store new ring id'
+step "it has failed" within 30 on node2 systemctl is-failed corosync
