@@ -4,7 +4,7 @@
 bool controllers_find(const struct cpg_link *link, struct members *found)
 {
 	/* Pacemaker counts the final zero as part of the name. */
-	struct cpg_name group = { sizeof("crmd"), "crmd" };
+	struct cpg_name group = { sizeof(CONTROLLERS_GROUP), CONTROLLERS_GROUP };
 	struct cpg_address list[CPG_MEMBERS_MAX];
 	int count = CPG_MEMBERS_MAX;
 

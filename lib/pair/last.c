@@ -15,7 +15,10 @@
 
 #include "model/weight.h"
 
-enum { LOGIN_AWAITED_MS = 5000 };
+enum {
+	LOGIN_AWAITED_MS = 5000,
+	OTHERS_SEEN_MS = 3000, /* qarbd looks for the peer's Pacemaker once a second */
+};
 
 static bool is_primary(const struct pair *p)
 {

@@ -3,10 +3,7 @@
 
 #include "base/mutant.h"
 
-enum {
-	HOLD_SILENCE_MS = 30000, /* a qarbd that is silent for longer does not just restart */
-	HOLD_READ_MS = 5000,	 /* for a member's write in a new ring, and this node's read */
-};
+enum { HOLD_SILENCE_MS = 30000 }; /* a qarbd that is silent for longer does not just restart */
 
 struct hold hold_begin(uint64_t now_ms, uint32_t awaited, bool qarbd_is_off)
 {
@@ -43,26 +40,15 @@ bool hold_is_ready(const struct hold *h, const struct hold_facts *f)
 	return (f->status->quorate && !vote_is_undecided(f)) || !RULE(a_held_node_needs_quorum);
 }
 
-/* A slot from an earlier ring may be from before a boot. But in the first seconds of a ring, this
- * node may not have read a later one, or any. */
-static bool may_shut_down(const struct hold *h, const struct hold_facts *f, uint32_t node_id)
-{
-	const struct arb_status *s = f->status;
-	const struct peer_status *p = disk_status_peer(&s->disk[0], node_id);
-	bool is_early = f->now_ms < h->since_ms + HOLD_READ_MS && RULE(a_new_ring_hides_no_stop);
-
-	if (p == nullptr || ring_none(&p->ring))
-		return is_early;
-	return p->unable == UNABLE_SHUTDOWN && (is_early || ring_same(&p->ring, &s->view.ring));
-}
-
-static bool a_pacemaker_goes_on(const struct hold *h, const struct hold_facts *f)
+/* A primary that stops would hand over before this node has got its data. */
+static bool a_pacemaker_goes_on(const struct hold_facts *f)
 {
 	for (uint32_t i = 0; i < f->running.count; i++) {
-		if (!may_shut_down(h, f, f->running.node_id[i]))
+		if (!members_contain(&f->stopping, f->running.node_id[i]) ||
+		    !RULE(a_stopping_pacemaker_is_not_joined))
 			return true;
 	}
-	return !RULE(a_stopping_pacemaker_is_not_joined);
+	return false;
 }
 
 static bool members_are_held(const struct hold_facts *f)
@@ -85,8 +71,7 @@ static enum hold_reason hold_with_quorum(const struct hold *h, const struct hold
 
 	if (s->policy.cold_start == COLD_START_ANY || s->alone)
 		return HOLD_NONE;
-	/* A primary that stops would hand over before this node has got its data. */
-	if (f->running.count != 0 && !a_pacemaker_goes_on(h, f))
+	if (f->running.count != 0 && !a_pacemaker_goes_on(f))
 		return is_outdated ? HOLD_NEWER : HOLD_MEMBERS;
 	/* That Pacemaker decides anyway, and delays services until this node has joined. */
 	if (f->running.count != 0 && RULE(a_running_pacemaker_ends_the_hold))
@@ -108,7 +93,7 @@ static enum hold_reason hold_without_qarbd(const struct hold *h, const struct ho
 {
 	if (!is_long_silent(h, f))
 		return HOLD_QUORUM;
-	if (f->running.count != 0 || f->held.count >= h->awaited)
+	if (a_pacemaker_goes_on(f) || f->held.count >= h->awaited)
 		return HOLD_NONE;
 	return RULE(a_silent_daemon_frees_no_node) ? HOLD_SILENT : HOLD_NONE;
 }

@@ -26,6 +26,7 @@ struct hold_facts {
 	uint32_t node_count;		 /* in the node list */
 	struct members held;		 /* the nodes that are at this step, with this one */
 	struct members running;		 /* those whose Pacemaker runs */
+	struct members stopping;	 /* those whose Pacemaker shuts down */
 };
 
 struct hold {

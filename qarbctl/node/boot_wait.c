@@ -12,7 +12,7 @@
 
 #include "cib/fencing/fences_first.h"
 #include "cib/xml.h"
-#include "client/cpg_link.h"
+#include "client/controllers.h"
 #include "qarbctl/node/conf.h"
 #include "qarbctl/node/unit.h"
 #include "rules/hold.h"
@@ -28,9 +28,8 @@
 #define BOOT_WAIT_SKIP "/run/qarb-wait-command/skip"
 /* A Pacemaker may have left services, which the next one must be able to stop. */
 #define BOOT_WAIT_SERVICES_LEFT "/run/qarb-services-left"
-/* Process groups of corosync: the nodes that are held, and Pacemaker's controllers. */
+/* The process group of the nodes that are held. */
 #define BOOT_WAIT_HELD_GROUP "qarb-ready"
-#define BOOT_WAIT_PACEMAKER_GROUP "crmd"
 
 enum {
 	BOOT_WAIT_BLOCK_MS = 10000, /* for a command */
@@ -150,8 +149,10 @@ static void read_groups(struct cpg_link *link, struct hold_facts *f)
 	while (cpg_iteration_next(all, &member) == CS_OK) {
 		if (group_is(&member.group, BOOT_WAIT_HELD_GROUP))
 			(void)members_add(&f->held, member.nodeid);
-		if (group_is(&member.group, BOOT_WAIT_PACEMAKER_GROUP))
+		if (group_is(&member.group, CONTROLLERS_GROUP))
 			(void)members_add(&f->running, member.nodeid);
+		if (group_is(&member.group, CONTROLLERS_STOPPING_GROUP))
+			(void)members_add(&f->stopping, member.nodeid);
 	}
 	(void)cpg_iteration_finalize(all);
 }

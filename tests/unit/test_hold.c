@@ -66,40 +66,24 @@ static void a_running_pacemaker_or_the_administrator_ends_it(void **)
 
 static void a_pacemaker_that_shuts_down_does_not_end_it(void **)
 {
-	struct peer_status *peer = &status.disk[0].peer[0];
-
 	assert_true(members_add(&facts.running, 1));
-	peer->unable = UNABLE_SHUTDOWN;
+	assert_true(members_add(&facts.stopping, 1));
 	assert_int_equal(after(0), HOLD_MEMBERS);
 	assert_int_equal(after(HOUR_MS), HOLD_MEMBERS);
-	/* A third member may only seem to run Pacemaker, for some seconds after its boot. */
 	assert_true(members_add(&status.view.members, 3));
-	peer[1] = (struct peer_status){ .node_id = 3, .ring = status.view.ring };
 	assert_int_equal(after(0), HOLD_MEMBERS);
 	assert_true(members_add(&facts.running, 3));
 	assert_int_equal(after(0), HOLD_NONE);
-	/* A Pacemaker that has just started still counts as stopped. */
-	facts.running.count = 1;
-	peer->unable = UNABLE_STOPPED;
-	assert_int_equal(after(0), HOLD_NONE);
 }
 
-static void an_old_or_unread_slot_counts_for_some_seconds(void **)
+static void neither_does_it_without_qarbd(void **)
 {
-	static const struct peer_status peers[] = {
-		{ .node_id = 1, .unable = UNABLE_SHUTDOWN, .ring.seq = 4 },
-		{ .node_id = 1 },
-		{},
-	};
-
-	for (size_t i = 0; i < sizeof(peers) / sizeof(peers[0]); i++) {
-		(void)begin(nullptr);
-		assert_true(members_add(&facts.running, 1));
-		status.disk[0].peer[0] = peers[i];
-		assert_int_equal(after(0), HOLD_MEMBERS);
-		assert_int_equal(after(4999), HOLD_MEMBERS);
-		assert_int_equal(after(1), HOLD_NONE);
-	}
+	assert_true(members_add(&facts.running, 1));
+	assert_true(members_add(&facts.stopping, 1));
+	facts.status = nullptr;
+	assert_int_equal(after(HOUR_MS), HOLD_SILENT);
+	facts.stopping.count = 0;
+	assert_int_equal(after(0), HOLD_NONE);
 }
 
 static void five_minutes_count_from_quorum_in_this_ring(void **)
@@ -201,7 +185,7 @@ int main(void)
 		cmocka_unit_test_setup(it_ends_when_all_members_are_held, begin),
 		cmocka_unit_test_setup(a_running_pacemaker_or_the_administrator_ends_it, begin),
 		cmocka_unit_test_setup(a_pacemaker_that_shuts_down_does_not_end_it, begin),
-		cmocka_unit_test_setup(an_old_or_unread_slot_counts_for_some_seconds, begin),
+		cmocka_unit_test_setup(neither_does_it_without_qarbd, begin),
 		cmocka_unit_test_setup(five_minutes_count_from_quorum_in_this_ring, begin),
 		cmocka_unit_test_setup(no_time_frees_an_outdated_node, begin),
 		cmocka_unit_test_setup(quorum_without_the_vote_for_this_ring_is_not_enough, begin),

@@ -11,7 +11,6 @@ enum {
 	CATCH_UP_MS = 2000,
 	RECORDED_MS = 1000,
 	DECISION_MS = 4000, /* a node that is alone keeps its old quorum for so long */
-	STARTED_MS = 15000, /* a new qarbd may not write at once */
 	SHOWN_MS = 2000,    /* for the bridge's report, and a write */
 	/* Clocks drift, and corosync needs some seconds to notice a change. */
 	FIVE_MINUTES_LEAST_MS = 280000,
@@ -143,8 +142,7 @@ static uint32_t seem_to_go_on(const struct data *d, uint32_t i)
 
 	for (EACH_NODE(k, d)) {
 		const struct machine *m = &d->machine[k];
-		uint64_t since_ms = max_u64(m->pacemaker_ms,
-					    max_u64(d->right[i].quiet_ms, d->commits.blind_ms));
+		uint64_t since_ms = max_u64(m->pacemaker_ms, d->right[i].quiet_ms);
 
 		if (m->pacemaker == PACEMAKER_STOPPING && d->now_ms >= since_ms + SHOWN_MS)
 			set &= ~bit_of(k);
@@ -351,8 +349,6 @@ void commits_run(struct data *d)
 			c->cut_ms[i] = d->now_ms;
 		if (!machines_use_arbiter(d, i))
 			c->mute_ms[i] = d->now_ms;
-		if (has(d, i, CUT_OFF) || has(d, i, NO_ARBITER) || has(d, i, ISOLATED))
-			c->blind_ms = d->now_ms + STARTED_MS;
 		watch_record(d, i);
 		if (m->role == ROLE_PRIMARY) {
 			acknowledge(d, i);

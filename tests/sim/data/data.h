@@ -107,7 +107,6 @@ struct commits {
 	uint32_t given_up;     /* by `qarbctl alone` on another node, until they can learn that */
 	uint32_t shown;	       /* the primaries that could tell the others */
 	uint64_t writes_ms[DATA_NODES_MAX]; /* since when */
-	uint64_t blind_ms;		    /* until then, some node may lack the arbiter */
 	uint32_t running;   /* the nodes whose Pacemaker goes on, or is about to start */
 	uint32_t just_died; /* those of the last tick whose Pacemaker has ended in this one */
 	uint64_t learns_ms[DATA_NODES_MAX]; /* since when it can record that another Pacemaker runs

@@ -91,6 +91,9 @@ static bool is_held(struct data *d, uint32_t i)
 			(void)members_add(&f.held, k + 1);
 		if (d->machine[k].pacemaker >= PACEMAKER_STARTED)
 			(void)members_add(&f.running, k + 1);
+		if (d->machine[k].unable == UNABLE_SHUTDOWN && d->machine[k].bridge_ms != 0 &&
+		    !d->machine[k].view.is_previous)
+			(void)members_add(&f.stopping, k + 1);
 	}
 	return hold_look(&d->machine[i].hold, &f) != HOLD_NONE;
 }

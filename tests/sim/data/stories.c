@@ -55,15 +55,20 @@ const struct data_story data_stories[] = {
 		GETS(PRIMARY, CUT_OFF, 200), WAIT(250) } },
 	{ "a_barred_holder_is_held", SLOTS, 4, .step = { REPLACED_PRIMARY_BOOTS_FIRST } },
 	{ "a_node_in_doubt_is_not_ready", SLOTS, 4, .step = { REPLACED_PRIMARY_BOOTS_FIRST } },
-	{ "a_new_daemon_sees_a_stop", SLOTS, 2, .step = {
+	{ "a_stopping_pacemaker_is_not_joined", SLOTS, 2, .step = {
 		GETS(STANDBY, NO_POWER, 10), GETS(STANDBY, LATE, 15), WAIT(13),
 		GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), WAIT(150) } },
-	SEED(a_new_ring_hides_no_stop, 31056322),
-	{ "a_shutdown_ends_with_its_pacemaker", SLOTS, 2, .step = {
+	SEED(a_stopping_pacemaker_is_not_joined, 31056322),
+	{ "a_stopping_pacemaker_is_not_joined", SLOTS, 2, .step = {
+		GETS(NOBODY, NO_ARBITER, 200), WAIT(60), GETS(STANDBY, NO_PACEMAKER, 30), WAIT(29),
+		GETS(STANDBY, LATE, 4), GETS(PRIMARY, NO_PACEMAKER, 100), WAIT(150) } },
+	{ "a_running_pacemaker_ends_the_hold", SLOTS, 2, .step = {
 		GETS(STANDBY, NO_PACEMAKER, 30), WAIT(0.8), GETS(NOBODY, NO_ARBITER, 400), WAIT(60),
 		GETS(PRIMARY, NO_PACEMAKER, 20), WAIT(200) } },
-	SEED(a_shutdown_ends_with_its_pacemaker, 55005722),
-	SEED(a_majority_ends_the_wait, 55000756),
+	SEED(a_running_pacemaker_ends_the_hold, 55005722),
+	{ "a_majority_ends_the_wait", SLOTS, 4, .step = {
+		GETS(NOBODY, NO_ARBITER, 17), WAIT(8.4), GETS(NOBODY, NO_FENCING, 60),
+		GETS(ONE_STANDBY, ISOLATED, 60), WAIT(60) } },
 
 	/* ---- the bridge ---- */
 	{ "former_primary_keeps_995", ANY_ARBITER, 2, .step = {
