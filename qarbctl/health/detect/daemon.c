@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds out why qarbd gives no status, from corosync.conf and from corosync. */
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "client/qdevice.h"
@@ -131,6 +132,31 @@ static void check_change(struct health *h)
 		PROBLEM_RAISE(h, NO_QUORUM, .detail = "this node has no quorum");
 }
 
+/* returns: the arguments with which `systemctl unmask` frees qarbd, or nullptr without a mask. */
+static const char *unmask_arguments(void)
+{
+	const char *state = unit_ask_property("qarbd", "UnitFileState");
+
+	if (state != nullptr && strcmp(state, "masked") == 0)
+		return "qarbd";
+	if (state != nullptr && strcmp(state, "masked-runtime") == 0)
+		return "--runtime qarbd";
+	return nullptr;
+}
+
+static void raise_stopped(struct health *h)
+{
+	const char *arguments = unmask_arguments();
+	struct problem_facts facts = { .detail = boot_wait_reason() };
+
+	h->qarbd_masked = arguments != nullptr;
+	if (h->qarbd_masked)
+		facts.value = text_make(
+			"unless qarbd is masked on purpose, run 'systemctl unmask %s', and then ",
+			arguments);
+	problem_raise(h, PROBLEM_NO_QARBD, &facts);
+}
+
 void detect_no_status(struct health *h, const struct ctl_reply *reply)
 {
 	bool stopped = reply->exit_code == COMMAND_NOT_RUNNING;
@@ -145,7 +171,7 @@ void detect_no_status(struct health *h, const struct ctl_reply *reply)
 	else if ((stopped || reply->waits) && !corosync_runs())
 		PROBLEM_RAISE(h, NO_COROSYNC, .value = unit);
 	else if (stopped)
-		PROBLEM_RAISE(h, NO_QARBD, .detail = boot_wait_reason());
+		raise_stopped(h);
 	else
 		PROBLEM_RAISE(h, NO_STATUS, .detail = reply->message);
 }
