@@ -59,14 +59,36 @@ static void with_permanent_scores_a_former_primary_is_prepared_first(void **)
 	lab_run(l, 8000);
 	cluster_ask(l, 0, 0);
 	assert_first("node-down", text_make("%sboot node2 and start ", prepare));
-	/* It is a standby, or a primary that nobody has replaced. */
+	/* It is a standby. */
 	cib_scores = (struct cibscore_kept){ .primaries = first };
 	assert_first("node-down", "boot node2 and start ");
 	assert_null(strstr(health_judge(&shown)->advice, "primary"));
-	cib_scores = (struct cibscore_kept){ .primaries = second };
-	assert_null(strstr(health_judge(&shown)->advice, "primary"));
 	cib_scores = (struct cibscore_kept){};
 	assert_null(strstr(health_judge(&shown)->advice, "primary"));
+	free(l);
+}
+
+/* The saved scores show a promotion only some time after it, and the advice is followed later
+ * still.
+ */
+static void a_missing_primary_is_prepared_first_if_a_member_can_replace_it(void **)
+{
+	struct lab *l = cluster_new(pair);
+
+	cib_scores = (struct cibscore_kept){ .primaries = { .count = 1, .node_id = { 2 } } };
+	l->node[1].up = false;
+	lab_run(l, 7000);
+	cluster_ring(l, 1);
+	lab_run(l, 8000);
+	cluster_ask(l, 0, 0);
+	assert_first("node-down", "if a primary was replaced, first prepare that node");
+	shown.status.arb.quorate = false;
+	assert_null(strstr(assert_first("node-down", "")->advice, "primary"));
+	cluster_bridge(l, 0, UNABLE_STOPPED);
+	lab_run(l, 8000);
+	cluster_ask(l, 0, 0);
+	assert_null(strstr(assert_first("node-down", "")->advice, "primary"));
+	cib_scores = (struct cibscore_kept){};
 	free(l);
 }
 
@@ -249,6 +271,7 @@ int main(void)
 		cmocka_unit_test(with_quorum_ignored_no_winner_is_named),
 		cmocka_unit_test(with_quorum_ignored_the_network_comes_before_a_start),
 		cmocka_unit_test(with_permanent_scores_a_former_primary_is_prepared_first),
+		cmocka_unit_test(a_missing_primary_is_prepared_first_if_a_member_can_replace_it),
 		cmocka_unit_test(a_fenced_node_that_did_not_replicate_is_prepared_first),
 		cmocka_unit_test(the_saved_cib_is_read_once_for_all_missing_nodes),
 		cmocka_unit_test(each_start_of_a_node_has_the_words_for_a_former_primary),
