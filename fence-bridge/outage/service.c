@@ -155,6 +155,8 @@ static void service_begin(struct service *s, const struct sight *now,
 
 	if (recent && service_lost_its_host(s, now)) {
 		service_begin_loss(o, now, m);
+		/* A node that has left during maintenance is fenced only after it. */
+		o->hole |= s->managed_ms != 0 && s->managed_ms + o->most_ms > m->at.now_ms;
 	} else if (recent && now->failure != 0) {
 		uint64_t seen_ms = o->most_ms;
 
@@ -320,6 +322,7 @@ static bool service_follow_management(struct service *s, const struct sight *now
 	} else if (service_is_down(s) && s->line.outage.kind == OUTAGE_UNMANAGED) {
 		service_write_run(s, OUTAGE_BACK, nullptr);
 		s->watched = s->unsure = true;
+		s->managed_ms = m->at.now_ms;
 	}
 	return now->unmanaged;
 }

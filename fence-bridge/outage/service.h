@@ -19,6 +19,7 @@ struct service {
 	bool counts;	      /* it is certainly down */
 	bool leaving;	      /* its host shuts down */
 	uint64_t since_ms;    /* when its run began; 0: not seen */
+	uint64_t managed_ms;  /* when its last time in maintenance ended, or 0 */
 	struct sight_run run; /* of the last look that showed it running, without `host` */
 	uint64_t down_nodes;  /* of the last look */
 	uint64_t round;	      /* the last look that found it configured */

@@ -118,6 +118,8 @@ static const char *away_step_text(const struct timeline_outage *last, enum outag
 
 	if (step == OUTAGE_STEP_NOTICED && last->o.kind == OUTAGE_NODE_LOST)
 		return text_make("at most, Corosync waits for %s", last->from);
+	if (step == OUTAGE_STEP_FENCED && last->o.hole)
+		return "until the fencing is seen, with any time in maintenance or not watched";
 	return texts[step];
 }
 

@@ -437,6 +437,39 @@ static void a_time_in_maintenance_is_recorded_but_not_counted(void **)
 	assert_int_equal(last[OUTAGE_BACK].outage.mark, 7);
 }
 
+/* Pacemaker fences such a node only when the maintenance ends. */
+static void a_loss_in_maintenance_was_not_watched_all_the_time(void **)
+{
+	const struct outage_span *o;
+
+	w.properties = "<nvpair name='maintenance-mode' value='true'/>";
+	look();
+	pass(5000);
+	lose_alpha();
+	pass(60000);
+	w.properties = "";
+	look();
+	fence_alpha(3000);
+	start_on_beta(1000);
+	o = recorded(2);
+	assert_int_equal(o->kind, OUTAGE_NODE_LOST);
+	assert_int_equal(o->most_ms, DETECTION_MS + 66000);
+	assert_true(o->hole);
+}
+
+static void a_loss_after_maintenance_was_watched(void **)
+{
+	w.properties = "<nvpair name='maintenance-mode' value='true'/>";
+	look();
+	w.properties = "";
+	look();
+	pass(5000);
+	lose_alpha();
+	fence_alpha(3000);
+	start_on_beta(1000);
+	assert_false(recorded(2)->hole);
+}
+
 static void a_new_bridge_continues_an_outage(void **)
 {
 	lose_alpha();
@@ -553,6 +586,8 @@ int main(void)
 		TEST(a_member_that_joins_a_group_or_is_deleted_interrupts_nothing),
 		TEST(the_service_of_a_bundle_is_lost_with_the_node_of_its_container),
 		TEST(a_time_in_maintenance_is_recorded_but_not_counted),
+		TEST(a_loss_in_maintenance_was_not_watched_all_the_time),
+		TEST(a_loss_after_maintenance_was_watched),
 		TEST(a_new_bridge_continues_an_outage),
 		TEST(after_a_long_absence_a_loss_without_fencing_explains_nothing),
 		TEST(a_node_that_starts_alone_sees_the_start_without_the_probe),

@@ -86,6 +86,18 @@ static void an_incident_gets_its_time_from_the_records(void **)
 	       "      0.5 s  Pacemaker starts or promotes app on one\n");
 }
 
+/* Here the time until the fencing was mostly maintenance. */
+static void a_time_that_was_not_watched_is_not_called_fencing(void **)
+{
+	have_records(true,
+		     back("one", "app", 0xa, 0xb, 27000,
+			  "node-lost least_ms=1500 most_ms=68000 noticed_ms=2200 fenced_ms=66000 "
+			  "ring=13 hole saw_end"));
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, nullptr), 0);
+	expect("away: app, 1.5 to 68.0 s\n");
+	expect("63.8 s  until the fencing is seen, with any time in maintenance or not watched\n");
+}
+
 static void the_ring_names_the_incident_whatever_the_clocks_say(void **)
 {
 	have_records(true, back("one", "app", 0xa, 0xb, 3600000, lost));
@@ -292,6 +304,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(an_incident_gets_its_time_from_the_records),
+		TEST(a_time_that_was_not_watched_is_not_called_fencing),
 		TEST(the_ring_names_the_incident_whatever_the_clocks_say),
 		TEST(the_ring_also_names_the_incident_of_a_node_that_was_removed),
 		TEST(no_service_has_moved_only_if_the_records_cover_that_time),
