@@ -239,6 +239,7 @@ void events_settle(struct timeline *t)
 {
 	if (t->count == 0)
 		return;
+	former_ids_replace(t);
 	clocks_align(t);
 	qsort(t->entry, t->count, sizeof(*t->entry), merge_compare);
 	merge_drop_repetitions(t);

@@ -57,6 +57,43 @@ static void each_series_gives_its_history(void **)
 	}
 }
 
+static void a_node_keeps_its_history_when_it_gets_another_id(void **)
+{
+	char file[BLKDEV_PATH_SIZE];
+
+	fixture_path("out", file);
+	for (const struct series *s = all_series; s < all_series + ARRAY_SIZE(all_series); s++) {
+		make_other(text_make("sed 's/nodeid: %u/nodeid: 7/' %s", s->nodes, s->config));
+		assert_int_equal(call(history_main, "history", "-c", other,
+				      text_make(SERIES "%s.journal", s->name), nullptr),
+				 0);
+		assert_int_equal(system(text_make("diff " SERIES "%s.history %s", s->name, file)),
+				 0);
+	}
+}
+
+#define STARTS(time, host, id)                                                                     \
+	"1799150" time ".0 " host                                                                  \
+	" corosync[7]: [MAIN  ] Corosync Cluster Engine 3.1.7 starting up\n"                       \
+	"1799150" time ".5 " host " corosync[7]: [TOTEM ] A new membership (" id                   \
+	".5) was formed. "                                                                         \
+	"Members joined: " id "\n"
+#define LOSES_9                                                                                    \
+	"1799150900.0 node3 corosync[7]: [TOTEM ] A new membership (3.d) was formed. Members "     \
+	"left: 9\n"
+
+static void an_id_that_two_nodes_have_had_gets_no_name(void **)
+{
+	static const char config[] = SERIES "../corosync.conf";
+
+	put("other", STARTS("100", "node1", "9") LOSES_9, other);
+	assert_int_equal(call(history_main, "history", "-c", config, other, nullptr), 0);
+	expect_not("node 9");
+	put("other", STARTS("100", "node1", "9") STARTS("500", "node2", "9") LOSES_9, other);
+	assert_int_equal(call(history_main, "history", "-c", config, other, nullptr), 0);
+	expect("node 9");
+}
+
 static void read_series(struct timeline *t, const struct series *s, const char *hosts)
 {
 	FILE *f;
@@ -292,6 +329,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		MACHINE_TEST(each_series_gives_its_history),
+		MACHINE_TEST(a_node_keeps_its_history_when_it_gets_another_id),
+		MACHINE_TEST(an_id_that_two_nodes_have_had_gets_no_name),
 		MACHINE_TEST(no_single_journal_gives_a_false_answer),
 		MACHINE_TEST(a_node_is_not_lost_before_its_last_line),
 		MACHINE_TEST(a_fencing_that_has_failed_is_named),
