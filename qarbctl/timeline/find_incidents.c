@@ -153,7 +153,7 @@ static void cut_on_ring(struct cut *c, const struct timeline_entry *e)
 /* A node that has quorum is back, even if it is alone. */
 static void cut_on_quorum(struct cut *c, const struct timeline_entry *e)
 {
-	if (e->yes)
+	if (e->yes && !e->undated)
 		cut_return(cut_node(c, e->node_id), e);
 }
 
@@ -162,7 +162,7 @@ static void cut_on_vote(struct cut *c, const struct timeline_entry *e)
 {
 	struct cut_node *n = cut_node(c, e->node_id);
 
-	if (e->yes && n->restarted)
+	if (e->yes && n->restarted && !e->undated)
 		cut_return(n, e);
 }
 
@@ -391,7 +391,7 @@ static void (*const cut_steps[FACT_COUNT])(struct cut *c, const struct timeline_
 };
 
 /* Any line of the cluster shows that it ran on that node. A trace can be older than the logs, which
- * may have lost the shutdown. */
+ * may have lost the shutdown. So can an undated line. */
 static void cut_note_life(struct cut *c, const struct timeline_entry *e)
 {
 	struct cut_node *n = cut_node(c, e->node_id);
@@ -400,7 +400,8 @@ static void cut_note_life(struct cut *c, const struct timeline_entry *e)
 	    (e->phrase == nullptr && e->kind == TIMELINE_FENCING))
 		return;
 	n->last_line = e;
-	if (n->state == CUT_UNKNOWN && e->phrase != nullptr && e->kind != TIMELINE_DAEMON)
+	if (n->state == CUT_UNKNOWN && e->phrase != nullptr && e->kind != TIMELINE_DAEMON &&
+	    !e->undated)
 		n->state = CUT_UP;
 }
 

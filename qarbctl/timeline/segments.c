@@ -128,6 +128,18 @@ static void segment_catch_up(struct segment_line *boot, const struct segment_lin
 	}
 }
 
+/* No ring follows these lines, so nothing shows whether they are as old as their time says. */
+static void segment_mark_undated(struct segment_line *first, struct segment_line *end)
+{
+	struct segment_line *tail = end;
+
+	for (struct segment_line *l = end - 1; l > first && l->e->fact != FACT_RING; l--)
+		if (l->begins_log)
+			tail = l;
+	for (; tail < end; tail++)
+		tail->e->undated = true;
+}
+
 /* While Corosync does not run, no qarbd logs a step. */
 static void segment_cut_log(struct segment_line *first, struct segment_line *end)
 {
@@ -143,6 +155,7 @@ static void segment_cut_log(struct segment_line *first, struct segment_line *end
 		if (!l->begins_log && l->starts)
 			segment_catch_up(l, end);
 	}
+	segment_mark_undated(first, end);
 }
 
 struct segment_lines segments_gather(const struct timeline *t)

@@ -191,6 +191,40 @@ static void expect_cause(const char *log, const char *code)
 	expect(text_make("\"%s\"", code));
 }
 
+/* The last line may also be from an older file, after which a shutdown could be missing. */
+static void a_step_back_after_the_last_ring_invents_no_power_cut(void **)
+{
+	put("other",
+	    "1766000900.0 one systemd[1]: Reached target sysinit.target - System Initialization.\n"
+	    "1766000901.0 one corosync[7]: [MAIN  ] Corosync Cluster Engine 3.1.7 starting up\n"
+	    "1766000902.0 one corosync[7]: [TOTEM ] A new membership (1.5) was formed. "
+	    "Members joined: 1\n"
+	    "1766000100.0 one corosync[7]: [QUORUM] This node is within the primary component\n",
+	    other);
+	assert_int_equal(call(history_main, "history", "-c", conf, other, nullptr), 0);
+	expect("no incident is recorded");
+}
+
+static void nor_does_it_end_an_absence_before_the_boot(void **)
+{
+	static const char *const log[] = {
+		RING("100", "one", "(1.5) was formed. Members joined: 2"),
+		RING("100", "two", "(1.5) was formed. Members joined: 1"),
+		RING("500", "one", "(1.9) was formed. Members left: 2"),
+		"1766000900.0 two systemd[1]: Reached target sysinit.target - System "
+		"Initialization.\n",
+		BOTH("902", "902", "(1.d)"),
+		"1766000898.0 two corosync[7]: [QUORUM] This node is within the primary "
+		"component\n",
+	};
+
+	put("other", text_make("%s%s%s%s%s%s", log[0], log[1], log[2], log[3], log[4], log[5]),
+	    other);
+	assert_int_equal(call(history_main, "history", "-c", conf, other, nullptr), 0);
+	expect("\n1  ");
+	expect_not("\n2  ");
+}
+
 static void a_clock_that_was_set_right_hides_no_cause(void **)
 {
 	expect_cause(BOTH("100", "060", "(1.9)") STEP("130", "40000") CRASH("500"), "crashed");
@@ -235,6 +269,8 @@ int main(void)
 		TEST(a_step_that_qarbd_has_logged_invents_and_falsifies_nothing),
 		TEST(nor_does_a_step_without_that_line),
 		TEST(nor_do_clocks_that_are_wrong_after_boots),
+		TEST(a_step_back_after_the_last_ring_invents_no_power_cut),
+		TEST(nor_does_it_end_an_absence_before_the_boot),
 		TEST(a_clock_that_was_set_right_hides_no_cause),
 		TEST(nor_does_a_guest_that_makes_up_for_lost_time),
 		TEST(a_wrong_clock_moves_no_row_of_another_day),
