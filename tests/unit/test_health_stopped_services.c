@@ -156,6 +156,46 @@ static void a_failed_fencing_comes_before_what_the_scheduler_says(void **)
 	free(l);
 }
 
+#define NOT_PROMOTED(id, node)                                                                     \
+	CONSTRAINT(LOCATION(id, "db-clone", node, "role='Master' score='-INFINITY'"))
+#define PROMOTION_FAILED                                                                           \
+	HISTORY("db"), "<lrm_rsc_op id='db_last_failure_0' on_node='node1' operation='promote' "   \
+		       "last-rc-change='1766000000' "                                              \
+		       "operation_key='db_promote_0' call-id='80' op-status='0' interval='0' "     \
+		       "rc-code='1' "                                                              \
+		       "transition-key='1:1:0:00000000-0000-0000-0000-000000000000'/>"
+
+void __real_detect_failed_actions(struct health *h);
+
+/* The fixture leaves that detector out. */
+static int show_with_failures(int, char **)
+{
+	struct health *h = (struct health *)(uintptr_t)examine();
+
+	__real_detect_failed_actions(h);
+	problem_sort(h);
+	health_print(h, NODES_MAX);
+	return 0;
+}
+
+/* PAF refuses a promotion while another copy has newer data. No cleanup changes that. */
+static void a_ban_comes_before_a_failed_promotion(void **)
+{
+	static const char *const banned[] = { NOT_PROMOTED("cli-ban-db-clone-on-node2", "2"), THEN,
+					      DONE("db", "start"), PROMOTION_FAILED, nullptr };
+	struct lab *l = begin_with_pair();
+
+	cluster_cib = scheduler_text(scheduler_cib(2, banned));
+	assert_int_equal(call(show_with_failures, "health", nullptr), 0);
+	assert_printed("problem: a move or ban keeps db-clone from all nodes but node1\n"
+		       "do:      when the work is done, run 'crm_resource --clear --resource "
+		       "db-clone'\nalso:    db has failed to promote on node1");
+	cluster_cib = scheduler_text(scheduler_cib(2, banned + 2));
+	assert_int_equal(call(show_with_failures, "health", nullptr), 0);
+	assert_printed("problem: db has failed to promote on node1");
+	free(l);
+}
+
 #define MAINTENANCE_MODE PROPERTY("maintenance-mode", "true")
 
 /* The cluster is stopped on node1, which has both services. */
@@ -257,6 +297,7 @@ int main(void)
 		cmocka_unit_test(an_unmanaged_service_runs_on_a_node_that_has_left),
 		cmocka_unit_test(a_service_without_a_known_obstacle_is_not_blamed),
 		cmocka_unit_test(a_failed_fencing_comes_before_what_the_scheduler_says),
+		cmocka_unit_test(a_ban_comes_before_a_failed_promotion),
 		cmocka_unit_test(a_node_whose_pacemaker_starts_does_not_know_what_runs),
 		cmocka_unit_test(an_outage_needs_neither_the_scheduler_nor_the_bridge),
 	};
