@@ -54,7 +54,9 @@ const char *scheduler_obstacle_text(const struct cibobstacle *o)
 	case OBSTACLE_SCORE:
 		return text_make("no copy of %s has a score that allows its promotion", o->name);
 	case OBSTACLE_BAN:
-		return text_make("the cause is a move or ban of %s", o->name);
+		return text_make("the cause is a move or ban of %s, which 'crm_resource --clear "
+				 "--resource %s' removes",
+				 o->name, o->name);
 	case OBSTACLE_UNKNOWN:
 		break;
 	}

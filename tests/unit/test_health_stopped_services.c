@@ -105,7 +105,7 @@ static void an_outage_comes_first_while_a_node_is_away(void **)
 		{ 0, "problem: node2 is down", { THEN, LOST("2", "down") } },
 		{ 1,
 		  "problem: web is enabled, but is started on no node: the cause is a move or ban "
-		  "of web",
+		  "of web, which 'crm_resource --clear --resource web' removes",
 		  { RESOURCES(DUMMY("web")), BAN("cli-ban-web", "web", "1"), THEN,
 		    LOST("2", "down") } },
 		{ 2,
