@@ -78,11 +78,14 @@ static const char *find_excuse(const struct data *d, const struct batch *b, uint
 	return nullptr;
 }
 
-/* Node i could not record that another Pacemaker runs. */
-static const char *find_known_fault(const struct data *d, uint32_t i)
+/* Node i has not recorded that another Pacemaker runs. */
+static const char *find_known_fault(const struct data *d, const struct batch *b, uint32_t i)
 {
-	return (d->commits.stale & bit_of(i)) != 0 ? "commits are lost: the disk was read-only"
-						   : nullptr;
+	if ((d->commits.stale & bit_of(i)) != 0)
+		return "commits are lost: the disk was read-only";
+	if (!host_has_qnetd && b->lack[i].had_previous && !b->lack[i].could_know)
+		return "commits are lost: the previous release has handed over unseen";
+	return nullptr;
 }
 
 static void remove_batches(struct data *d, bool (*goes)(const struct data *, const struct batch *))
@@ -131,7 +134,7 @@ static void excuse_failover(struct data *d, struct batch *b, uint32_t i)
 	if (excuse != nullptr)
 		data_say(d, i, "may lose the commits since %u (%s)", (unsigned)b->begin_ms, excuse);
 	else if (b->known_fault == nullptr)
-		b->known_fault = find_known_fault(d, i);
+		b->known_fault = find_known_fault(d, b, i);
 }
 
 /* returns: the nodes whose Pacemaker runs or is about to, unless node i can know that it shuts
@@ -216,7 +219,7 @@ static void judge_loss(struct data *d, struct batch *b, uint32_t i)
 	if (b->may_be_lost || (!is_needless && find_excuse(d, b, i) != nullptr))
 		return;
 	if (!is_needless && b->known_fault == nullptr)
-		b->known_fault = find_known_fault(d, i);
+		b->known_fault = find_known_fault(d, b, i);
 	if (b->known_fault != nullptr)
 		d->known_fault = b->known_fault;
 	else
