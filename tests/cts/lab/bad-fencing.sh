@@ -9,6 +9,20 @@ SCENE_STOPS_S=10        # Pacemaker then elects a DC and stops the service
 # A scenario may replace this.
 scene_after_cut() { :; }
 
+scene_stop_in_decision()
+{
+	lab_corosync_await node1 'Members left' 0
+	sleep 0.5
+	lab_device_stop node1
+}
+
+scene_restart_in_decision()
+{
+	lab_announce_restart node1
+	scene_stop_in_decision
+	lab_device_start node1
+}
+
 # Change node1's fence device and cut node1 off. It must stop by itself: scene_stops_by_itself PARAMETER VALUE
 scene_stops_by_itself()
 {
