@@ -188,6 +188,7 @@ static void watch_lack(struct data *d, struct batch *b, uint32_t i)
 			continue;
 		if (b->lack[k].has_run_on)
 			l->met = l->has_run_on = true;
+		l->by_previous |= m->has_followed && b->lack[k].by_previous;
 		if (b->lack[k].has_waited) {
 			l->has_waited = true;
 			l->met |= b->lack[k].met;
@@ -200,7 +201,8 @@ static void watch_lack(struct data *d, struct batch *b, uint32_t i)
 	/* A node that has won goes on with its failover after a restart of Pacemaker. */
 	if (!runs && !(host_has_qnetd && m->view.quorate && holders_in_ring == 0))
 		l->has_run_on = l->ran_apart = l->came_first = l->was_cut_off = false;
-	held_ms = track(d, &l->held_ms, m->pacemaker == PACEMAKER_HELD && holders_in_ring != 0);
+	held_ms = track(d, &l->held_ms,
+			m->pacemaker == PACEMAKER_HELD && (m->view.members & b->holders) != 0);
 	alone_ms = track(d, &l->alone_ms,
 			 m->view.corosync && holders_in_ring == 0 &&
 				 (m->view.quorate ||

@@ -54,9 +54,10 @@ struct machine {
 	uint64_t pacemaker_ms; /* since when it is in that state */
 	uint64_t due_ms;       /* when that state ends */
 	struct hold hold;
-	uint32_t has_met; /* the nodes that were about to start or ran in its ring, since its start
-			   */
-	uint32_t may_run; /* the other nodes that must be fenced unless they have joined */
+	bool has_followed; /* another Pacemaker ran when this one started */
+	uint32_t has_met;  /* the nodes that were about to start or ran in its ring, since its start
+			    */
+	uint32_t may_run;  /* the other nodes that must be fenced unless they have joined */
 	uint64_t action_ms; /* as the DC: when its fencing or promotion ends; 0: there is none */
 	bool was_replaced;  /* as the primary, and has not replicated since */
 	enum role role;
@@ -208,8 +209,8 @@ struct data_story {
 	const char *rule;
 	enum story_arbiter arbiter;
 	uint32_t nodes;
-	struct data_step step[20];
-	uint64_t seed; /* of a random schedule, for a fault that needs too many steps */
+	struct data_step step[24]; /* one more than any story has */
+	uint64_t seed;		   /* of a random schedule, for a fault that needs too many steps */
 };
 
 /* Each text is nullptr, or valid until the next schedule. */

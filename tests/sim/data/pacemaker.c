@@ -44,15 +44,16 @@ static uint32_t partition_of(const struct data *d, uint32_t i)
 	return set;
 }
 
-/* The previous release has another wait. No judge relies on it. */
+/* The previous release waits for the primary and the members, from the start of its own wait. */
 static bool previous_is_held(const struct data *d, uint32_t i)
 {
 	const struct machine *m = &d->machine[i];
 	uint32_t partition = partition_of(d, i);
+	uint32_t awaited = m->view.members | bit_of(d->last_primary);
 
 	if (!m->view.quorate)
 		return true;
-	return (m->view.members & ~machines_with(d, PACEMAKER_HELD)) != 0 &&
+	return (awaited & ~(m->view.members & machines_with(d, PACEMAKER_HELD))) != 0 &&
 	       (partition & machines_with(d, PACEMAKER_STARTED)) == 0 &&
 	       d->now_ms < m->pacemaker_ms + COLD_WAIT_MS;
 }
@@ -118,6 +119,7 @@ static void run_state(struct data *d, uint32_t i)
 		pacemaker_enter(d, i, PACEMAKER_HELD, 0);
 	} else if (m->pacemaker == PACEMAKER_HELD && !is_held(d, i)) {
 		m->has_met = 0;
+		m->has_followed = has_peer;
 		m->may_run = machines_all(d) & ~bit_of(i);
 		pacemaker_enter(d, i, PACEMAKER_STARTED, DC_DEADTIME_MS);
 	} else if (m->pacemaker == PACEMAKER_STARTED &&

@@ -221,6 +221,8 @@ const struct data_story data_stories[] = {
 		WAIT(10), ONE_OF_TWO_MARKS_WINS } },
 	{ "a_marked_standby_keeps_its_record", SLOTS, 2, .step = {
 		GETS(NOBODY, NO_ARBITER, 130), WAIT(60), GETS(PRIMARY, NO_PACEMAKER, 100), WAIT(50),
+	{ "only_a_pacemaker_warms_the_ring", SLOTS, 4, .step = {
+		ALL_LOSE_POWER(200, 10), GETS(ONE_STANDBY, NO_BRIDGE, 200), WAIT(250) } },
 		ALL_LOSE_POWER(25, 25), WAIT(5), ONE_OF_TWO_MARKS_WINS } },
 	{ "a_decision_ahead_skips_no_cold_start,a_barred_holder_is_held", SLOTS, 2, .step = {
 		GETS(PRIMARY, CUT_OFF, 100), WAIT(60), ALL_LOSE_POWER(200, 10), WAIT(250) } },
