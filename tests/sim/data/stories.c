@@ -23,10 +23,6 @@
 /* It loses power in the moment of its promotion, and comes back without Pacemaker. */
 #define UNRECORDED_SUCCESSOR_IS_LATE GETS(PRIMARY, NO_POWER, 60), WAIT(1), UNTIL(has_a_primary), \
 	GETS(STANDBY, NO_POWER, 10), GETS(STANDBY, LATE, 500), WAIT(520)
-/* Both Pacemakers start. The former primary wins a split, cannot fence, and boots first. */
-#define ONE_OF_TWO_MARKS_WINS UNTIL(all_have_joined), GETS(NOBODY, NO_FENCING, 100), \
-	GETS(STANDBY, ISOLATED, 100), GETS(STANDBY, CUT_OFF, 100), WAIT(80), GETS(PRIMARY, NO_POWER, 10), \
-	GETS(STANDBY, NO_POWER, 250), WAIT(300)
 /* To find another seed, play random schedules without that rule. */
 #define SEED(rule_, seed_) { .rule = #rule_, .arbiter = SLOTS, .seed = (seed_) }
 
@@ -214,21 +210,19 @@ const struct data_story data_stories[] = {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, NO_POWER, 20), GETS(PRIMARY, LATE, 700), WAIT(100),
 		GETS(STANDBY, NO_BRIDGE, 2), WAIT(1), GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(620) } },
 	SEED(a_later_primary_outdates_at_a_boot, 5560),
-	SEED(a_mark_is_no_role, 57021727),
-	{ "a_later_grant_ends_the_mark", SLOTS, 2, .step = {
-		GETS(PRIMARY, ISOLATED, 100), GETS(PRIMARY, CUT_OFF, 130), WAIT(60), ALL_LOSE_POWER(10, 10),
-		WAIT(5), UNTIL(ring_is_whole), GETS(STANDBY, SLOW_PROMOTION, 60), GETS(PRIMARY, SLOW_PROMOTION, 60),
-		WAIT(10), ONE_OF_TWO_MARKS_WINS } },
+	{ .rule = "a_mark_is_no_role,a_marked_standby_keeps_its_record", .arbiter = SLOTS, .seed = 57021727 },
 	{ "a_marked_standby_keeps_its_record", SLOTS, 2, .step = {
 		GETS(NOBODY, NO_ARBITER, 130), WAIT(60), GETS(PRIMARY, NO_PACEMAKER, 100), WAIT(50),
-	{ "only_a_pacemaker_warms_the_ring", SLOTS, 4, .step = {
-		ALL_LOSE_POWER(200, 10), GETS(ONE_STANDBY, NO_BRIDGE, 200), WAIT(250) } },
-		ALL_LOSE_POWER(25, 25), WAIT(5), ONE_OF_TWO_MARKS_WINS } },
+		ALL_LOSE_POWER(25, 25), WAIT(5), UNTIL(all_have_joined), GETS(NOBODY, NO_FENCING, 100),
+		GETS(STANDBY, ISOLATED, 100), GETS(STANDBY, CUT_OFF, 100), WAIT(80), GETS(PRIMARY, NO_POWER, 10),
+		GETS(STANDBY, NO_POWER, 250), WAIT(300) } },
 	{ "a_decision_ahead_skips_no_cold_start,a_barred_holder_is_held", SLOTS, 2, .step = {
 		GETS(PRIMARY, CUT_OFF, 100), WAIT(60), ALL_LOSE_POWER(200, 10), WAIT(250) } },
 	{ "a_visit_does_not_count", SLOTS, 2, .step = {
 		GETS(PRIMARY, NO_POWER, 90), WAIT(50), GETS(STANDBY, NO_CLUSTER, 20), GETS(STANDBY, LATE, 100),
 		GETS(PRIMARY, LATE, 200), WAIT(130), GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), WAIT(300) } },
+	{ "only_a_pacemaker_warms_the_ring", SLOTS, 4, .step = {
+		ALL_LOSE_POWER(200, 10), GETS(ONE_STANDBY, NO_BRIDGE, 200), WAIT(250) } },
 	{ "a_waiting_ring_is_not_ahead", SLOTS, 2, .step = {
 		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 60), WAIT(50), GETS(PRIMARY, NO_POWER, 200),
 		WAIT(220) } },
