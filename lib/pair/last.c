@@ -38,7 +38,7 @@ static bool peer_runs_pacemaker(const struct pair_hello *its)
 
 static enum pacemaker_run own_pacemaker(const struct pair *p)
 {
-	return bridge_facts_pacemaker(&p->bridge, &p->last.bridge, p->unable,
+	return bridge_facts_pacemaker(&p->bridge, p->last.had_bridge, p->unable,
 				      p->now_ms - p->start_ms);
 }
 
@@ -264,8 +264,10 @@ static void run_alone(struct pair *p)
 }
 
 /* It need not fence a node whose Pacemaker has stopped. */
-static bool peer_may_go_on(const struct pair *p, bool has_ended)
+static bool peer_may_go_on(const struct pair *p)
 {
+	bool has_ended = bridge_facts_lack_cib(&p->bridge) && RULE(a_short_run_leaves_no_heir);
+
 	return (has_ended || unable_ends_pacemaker(p->unable)) && !p->held && !is_overruled(p);
 }
 
@@ -286,15 +288,14 @@ static bool may_be_promoted(const struct pair *p)
 void last_run(struct pair *p)
 {
 	struct pair_last *l = &p->last;
-	bool has_ended = bridge_past_note(&l->bridge, &p->bridge) &&
-			 RULE(a_short_run_leaves_no_heir);
 
+	l->had_bridge |= p->bridge.connected;
 	l->was_primary = l->was_primary || is_primary(p);
 	if (is_together(p))
 		run_together(p);
 	else if (is_alone(p))
 		run_alone(p);
-	if (peer_may_go_on(p, has_ended) && RULE(an_heir_ends_with_pacemaker))
+	if (peer_may_go_on(p) && RULE(an_heir_ends_with_pacemaker))
 		l->heir.until_ms = 0;
 	if (has_old_data(p) && (is_primary(p) || may_be_promoted(p)))
 		l->old_data = RECORD_REMOVE;

@@ -76,14 +76,14 @@ const struct data_story data_stories[] = {
 		ALL_LOSE_POWER(10, 10), GETS(STANDBY, LATE, FOR_GOOD), WAIT(338),
 		GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(300) } },
 	{ "an_heir_needs_both_pacemakers", QNETD, 2, .step = {
-		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 60), WAIT(13), GETS(PRIMARY, NO_POWER, FOR_GOOD),
-		GETS(STANDBY, NO_BRIDGE, 1), WAIT(150) } },
+		ALL_LOSE_POWER(10, 10), GETS(PRIMARY, LATE, 60), WAIT(13), GETS(STANDBY, NO_BRIDGE, 30),
+		WAIT(1), GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(150) } },
 	{ "an_heir_ends_with_pacemaker", QNETD, 2, .step = {
 		GETS(PRIMARY, NO_DAEMON, 50), GETS(STANDBY, NO_PACEMAKER, 50), WAIT(30),
 		GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(150) } },
 	{ "an_heir_ends_with_corosync", QNETD, 2, .step = {
-		GETS(STANDBY, NO_DAEMON, 100), STANDBY_IS_AWAY(100), GETS(PRIMARY, NO_POWER, FOR_GOOD),
-		WAIT(150) } },
+		GETS(STANDBY, NO_DAEMON, 100), GETS(STANDBY, NO_BRIDGE, 108), STANDBY_IS_AWAY(100),
+		GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(150) } },
 	{ "an_heir_outlasts_its_daemon", QNETD, 2, .step = {
 		GETS(STANDBY, NO_DAEMON, 10), WAIT(1), GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(250) } },
 	{ "an_heir_without_the_vote_ends", QNETD, 2, .step = {
@@ -140,8 +140,11 @@ const struct data_story data_stories[] = {
 		GETS(STANDBY, NO_PACEMAKER, 40), WAIT(30), GETS(STANDBY, NO_DAEMON, 200), WAIT(120),
 		GETS(PRIMARY, NO_PACEMAKER, 75), WAIT(70), ALL_LOSE_POWER(10, FOR_GOOD), WAIT(200) } },
 	{ .rule = "a_short_run_leaves_no_heir", .arbiter = QNETD, .seed = 6019030 },
+	{ "a_short_run_leaves_no_heir", QNETD, 2, .step = {
+		GETS(STANDBY, NO_DAEMON, 40), WAIT(1), GETS(STANDBY, NO_PACEMAKER, 50), WAIT(40),
+		GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(150) } },
 	{ .rule = "an_unheard_peer_can_be_fenced", .arbiter = QNETD, .seed = 3010859 },
-	{ .rule = "a_lost_bridge_starts_no_pacemaker", .arbiter = QNETD, .seed = 56058531 },
+	{ .rule = "a_lost_bridge_starts_no_pacemaker,a_short_run_leaves_no_heir", .arbiter = QNETD, .seed = 56058531 },
 	{ "a_lost_bridge_starts_no_pacemaker", QNETD, 2, .step = {
 		GETS(NOBODY, NO_FENCING, 50), GETS(STANDBY, LAGGING, 5), WAIT(3), GETS(PRIMARY, NO_POWER, 200),
 		WAIT(15), GETS(STANDBY, NO_BRIDGE, 2), WAIT(10), GETS(STANDBY, NO_POWER, 30), WAIT(200) } },
@@ -203,6 +206,7 @@ const struct data_story data_stories[] = {
 	{ "a_short_run_leaves_a_node_cold,a_barred_holder_is_held", SLOTS, 2, .step = {
 		STANDBY_IS_AWAY(40), UNTIL(all_have_started), WAIT(0.6), GETS(STANDBY, NO_PACEMAKER, 3), WAIT(0.2),
 		GETS(STANDBY, LATE, 12), GETS(PRIMARY, NO_CLUSTER, FOR_GOOD), WAIT(150) } },
+	SEED(a_short_run_leaves_a_node_cold, 64080212),
 	{ "the_primary_needs_no_last_vote", SLOTS, 2, .step = {
 		ALL_LOSE_POWER(100, 10), WAIT(90), UNTIL(ring_is_whole), WAIT(0.4), GETS(PRIMARY, NO_POWER, 40),
 		GETS(STANDBY, NO_POWER, FOR_GOOD), WAIT(300) } },
