@@ -214,6 +214,7 @@ const struct data_story data_stories[] = {
 		STANDBY_IS_AWAY(40), GETS(PRIMARY, NO_POWER, 20), GETS(PRIMARY, LATE, 700), WAIT(100),
 		GETS(STANDBY, NO_BRIDGE, 2), WAIT(1), GETS(PRIMARY, NO_POWER, FOR_GOOD), WAIT(620) } },
 	SEED(a_later_primary_outdates_at_a_boot, 5560),
+	SEED(a_lost_split_outdates_at_a_boot, 64038035),
 	{ .rule = "a_mark_is_no_role,a_marked_standby_keeps_its_record", .arbiter = SLOTS, .seed = 57021727 },
 	{ "a_marked_standby_keeps_its_record", SLOTS, 2, .step = {
 		GETS(NOBODY, NO_ARBITER, 130), WAIT(60), GETS(PRIMARY, NO_PACEMAKER, 100), WAIT(50),
