@@ -277,8 +277,7 @@ static bool may_be_promoted(const struct pair *p)
 
 	if (!is_heir(p) || !RULE(old_data_goes_before_a_promotion))
 		return false;
-	/* Without waiting for the vote: corosync has just stored its ring, so the disk works now.
-	 */
+	/* Before the vote: corosync has just stored its ring, so the disk works now. */
 	if (is_alone(p))
 		return true;
 	return ring_same(&its->ring, &p->view.ring) && !peer_is_primary(its) &&
