@@ -145,7 +145,8 @@ static const struct timeline_entry *cause_find_symptom(const struct timeline *t,
 }
 
 /* The node's journal ends without a shutdown, and before it has noticed any trouble. A fencing ends
- * a journal in the same way, and can lose the lines of the seconds before it. */
+ * a journal in the same way, and can lose the lines of the seconds before it. Only the clocks could
+ * say that the boot came first, and they are least true at a boot. */
 static void cause_blame_power(struct timeline_incident *i, bool fenced)
 {
 	i->cause.detail = i->cause.line;
@@ -187,8 +188,7 @@ static void cause_of_loss(const struct timeline *t, struct timeline_incident *i)
 		i->cause.others = i->loss->lost;
 	} else if (line == nullptr && i->boot != nullptr &&
 		   i->last_line->at_ms <= silence_ms + TIMELINE_SKEW_MS / 2) {
-		cause_blame_power(i, (i->request != nullptr && i->request < i->boot) ||
-					     (i->request == nullptr && i->result != nullptr));
+		cause_blame_power(i, i->request != nullptr || i->result != nullptr);
 	} else if (line == nullptr && cause_left_with_others(t, i)) {
 		/* Another node had stopped the token, and this one lived on for a while. */
 		i->begin_ms = i->last_line->at_ms;

@@ -126,14 +126,15 @@ static void clocks_join(struct segment_line *ring, struct segment_line *cut,
 	}
 }
 
-/* Each line stays between the common rings before and after it. */
+/* Each line stays between the common rings before and after it. Two programs can log a moment out
+ * of order, but not across a start. */
 static void clocks_keep_order(struct segment_line *first, struct segment_line *end)
 {
 	int64_t ring_ms = INT64_MAX;
 
 	for (struct segment_line *l = first + 1; l < end; l++)
 		if (!l->common && segment_time(l) < segment_time(l - 1) &&
-		    (l->by_ms != l[-1].by_ms || l->by_ms != 0))
+		    (l->starts || l->by_ms != l[-1].by_ms || l->by_ms != 0))
 			l->by_ms = segment_time(l - 1) - l->ms;
 	for (struct segment_line *l = end; l-- > first;) {
 		if (l->common)

@@ -25,6 +25,8 @@ struct cut_node {
 	const struct timeline_entry *pending; /* a request that has no result yet */
 	const struct timeline_entry *well;
 	const struct timeline_entry *last_line;
+	const struct timeline_entry *ring; /* its own last one */
+	const struct timeline_entry *left; /* the one that it had when its absence began */
 };
 
 struct cut {
@@ -82,6 +84,8 @@ static struct timeline_incident *cut_leave(struct cut *c, struct cut_node *n,
 {
 	struct timeline_incident *i = cut_is_open(n, e) ? n->last : cut_open(c, n, e);
 
+	if (!n->absent)
+		n->left = incident_same_ring(n->ring, e) ? nullptr : n->ring;
 	n->absent = true;
 	n->restarted = false;
 	i->back = nullptr;
@@ -132,7 +136,10 @@ static void cut_join(struct cut_node *n, const struct timeline_entry *ring)
 {
 	const struct timeline_entry *loss = n->absent ? n->last->loss : nullptr;
 
-	/* Clocks that differ can put another node's record of an earlier ring after the loss. */
+	/* Clocks that differ can put another node's record of an earlier ring after the loss, or
+	 * after the boot. */
+	if (incident_same_ring(n->left, ring) && cut_follows(ring, n->left, TIMELINE_SKEW_MS))
+		return;
 	if (!cut_follows(ring, loss, TIMELINE_SKEW_MS) || ring->ring.seq >= loss->ring.seq)
 		cut_return(n, ring);
 }
@@ -148,13 +155,17 @@ static void cut_on_ring(struct cut *c, const struct timeline_entry *e)
 		cut_loss(c, cut_node(c, e->node_id), e);
 	for (uint64_t rest = events_joiners(c->t, e); rest != 0; rest &= rest - 1)
 		cut_join(&c->node[slot_first(rest)], e);
+	cut_node(c, e->node_id)->ring = e;
 }
 
-/* A node that has quorum is back, even if it is alone. */
+/* A node that has quorum is back, even if it is alone. The quorum of the ring that it has left is
+ * older than its absence, whatever the clocks say. */
 static void cut_on_quorum(struct cut *c, const struct timeline_entry *e)
 {
-	if (e->yes && !e->undated)
-		cut_return(cut_node(c, e->node_id), e);
+	struct cut_node *n = cut_node(c, e->node_id);
+
+	if (e->yes && !e->undated && (n->left == nullptr || n->left != n->ring))
+		cut_return(n, e);
 }
 
 /* So is a node that has the vote after its restart. An earlier vote can be logged late. */

@@ -37,6 +37,7 @@ struct rings_vote {
 	enum rings_source source;
 	bool is_own;
 	int64_t ms;
+	int64_t error_ms;  /* by which the log's own clock would have been wrong */
 	int64_t latest_ms; /* that leaves room for the lines until the next ring */
 };
 
@@ -61,6 +62,7 @@ static struct rings_vote rings_ask(const struct timeline *t, const struct segmen
 	if (whole) {
 		v.source = RINGS_BY_NEXT_RING;
 		v.ms = v.latest_ms;
+		v.error_ms = llabs(v.ms - ring->ms);
 	}
 	return v;
 }
@@ -69,6 +71,8 @@ static bool rings_is_better(const struct rings_vote *a, const struct rings_vote 
 {
 	if (a->source != b->source)
 		return a->source < b->source;
+	if (llabs(a->error_ms - b->error_ms) > CLOCKS_DOUBT_MS)
+		return a->error_ms < b->error_ms;
 	return a->is_own && !b->is_own;
 }
 

@@ -170,6 +170,31 @@ static void nor_do_clocks_that_are_wrong_after_boots(void **)
 	play(WRONG_AT_BOOTS);
 }
 
+static void nor_do_steps_right_beside_a_boot_or_a_ring(void **)
+{
+	static const struct {
+		const struct series *series;
+		enum trouble trouble;
+		long seed;
+	} rare[] = {
+		{ &all_series[0], SILENT_STEP, 570 },	  /* a boot seems to precede its fencing */
+		{ &all_series[1], WRONG_AT_BOOTS, 126 },  /* the same */
+		{ &all_series[0], SILENT_STEP, 1210 },	  /* quorum seems to follow the loss */
+		{ &all_series[2], SILENT_STEP, 430 },	  /* a boot falls on the ring before it */
+		{ &all_series[2], WRONG_AT_BOOTS, 3406 }, /* or half a second before it */
+		{ &all_series[2], SILENT_STEP, 1145 },	  /* two logs disagree about a pause */
+	};
+	static struct timeline truth, found;
+
+	for (size_t i = 0; i < ARRAY_SIZE(rare); i++) {
+		load(rare[i].series);
+		find(&truth, rare[i].series, NO_TROUBLE);
+		srand48(rare[i].seed);
+		find(&found, rare[i].series, rare[i].trouble);
+		(void)compare(&found, &truth, text_make("seed %ld", rare[i].seed));
+	}
+}
+
 #define RING(time, host, text)                                                                     \
 	"1766000" time ".0 " host " corosync[7]: [TOTEM ] A new membership " text "\n"
 #define BOTH(one, two, ring)                                                                       \
@@ -269,6 +294,7 @@ int main(void)
 		TEST(a_step_that_qarbd_has_logged_invents_and_falsifies_nothing),
 		TEST(nor_does_a_step_without_that_line),
 		TEST(nor_do_clocks_that_are_wrong_after_boots),
+		TEST(nor_do_steps_right_beside_a_boot_or_a_ring),
 		TEST(a_step_back_after_the_last_ring_invents_no_power_cut),
 		TEST(nor_does_it_end_an_absence_before_the_boot),
 		TEST(a_clock_that_was_set_right_hides_no_cause),
