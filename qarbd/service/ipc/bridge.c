@@ -78,13 +78,11 @@ static struct bridge_member *ipc_bridge_find_member(uint32_t node_id)
 static void ipc_bridge_follow_ring(void)
 {
 	struct voter_report voter;
-	struct publication p;
 	bool voted;
 
 	if (LATEST_GET(&bridge->m->voter, &voter) == 0 || voter.members.count == 0)
 		return;
-	voted = LATEST_GET(&bridge->m->publication, &p) != 0 && p.answer == ANSWER_YES &&
-		ring_same(&p.ring, &voter.ring);
+	voted = shm_says_yes(bridge->m, &voter.ring);
 	for (uint32_t i = 0; i < voter.members.count && bridge->seen_count < NODES_MAX; i++)
 		if (ipc_bridge_find_member(voter.members.node_id[i]) == nullptr)
 			bridge->seen[bridge->seen_count++].node_id = voter.members.node_id[i];
