@@ -147,14 +147,12 @@ static const char *unmask_arguments(void)
 static void raise_stopped(struct health *h)
 {
 	const char *arguments = unmask_arguments();
-	struct problem_facts facts = { .detail = boot_wait_reason() };
 
-	h->qarbd_masked = arguments != nullptr;
-	if (h->qarbd_masked)
-		facts.value = text_make(
+	if (arguments != nullptr)
+		h->unmask = text_make(
 			"unless qarbd is masked on purpose, run 'systemctl unmask %s', and then ",
 			arguments);
-	problem_raise(h, PROBLEM_NO_QARBD, &facts);
+	PROBLEM_RAISE(h, NO_QARBD, .detail = boot_wait_reason());
 }
 
 void detect_no_status(struct health *h, const struct ctl_reply *reply)

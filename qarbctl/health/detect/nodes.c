@@ -197,8 +197,6 @@ static void raise_for_node(struct health *h, const struct health_node *n, enum p
 	if (id == PROBLEM_NODE_ABSENT)
 		f.value = is_offline_in_pacemaker(h, n) ? ", and Pacemaker counts it as offline"
 							: ", but may be running";
-	else if (id == PROBLEM_QARBD_STOPPED) /* a mask shows only on that node */
-		f.value = "";
 	else if (id == PROBLEM_SPLIT)
 		f.detail = detail_of_split(h, n);
 	else if (id == PROBLEM_NO_VOTE && n == h->this_node)
