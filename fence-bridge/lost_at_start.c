@@ -15,7 +15,6 @@
 
 #include "base/mutant.h"
 #include "client/controllers.h"
-#include "client/peer.h"
 #include "fence-bridge/cib_link.h"
 
 enum { UNSEEN_TICK_MS = 100 };
@@ -52,7 +51,7 @@ static struct members find_controllers(unsigned int *self)
 	cpg_callbacks_t callbacks = {};
 	struct cpg_link link;
 
-	if (peer_name_check("cpg") != RC_OK || cpg_link_open(&link, &callbacks) != CS_OK)
+	if (cpg_link_open(&link, &callbacks) != CS_OK)
 		return found;
 	if (cpg_local_get(link.handle, self) == CS_OK)
 		(void)controllers_find(&link, &found);

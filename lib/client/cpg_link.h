@@ -14,8 +14,11 @@ struct cpg_link {
 	struct qb_ipcc_connection *probe;
 };
 
-/* out: link, without a connection unless the result is CS_OK.  returns: as cpg_initialize(). */
+/* out: link, without a connection unless the result is CS_OK.
+ * returns: as cpg_initialize(), or CS_ERR_SECURITY if peer_name_check() refuses the listener. */
 cs_error_t cpg_link_open(struct cpg_link *link, cpg_callbacks_t *callbacks);
+/* Connect, and join a group with a short name.  returns: false without a connection. */
+bool cpg_link_join(struct cpg_link *link, cpg_callbacks_t *callbacks, const char *name);
 /* Closing is a request too, so this waits as cpg_link_await() does. */
 void cpg_link_close(struct cpg_link *link);
 bool cpg_link_is_held_back(const struct cpg_link *link);

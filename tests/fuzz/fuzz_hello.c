@@ -10,7 +10,6 @@
 
 #include "base/bytes.h"
 #include "client/controllers.h"
-#include "client/peer.h"
 #include "qarbd/service/service.h"
 #include "qarbd/shared/log.h"
 
@@ -70,11 +69,6 @@ enum rc corocall_result(const char *, unsigned int error)
 bool controllers_find(const struct cpg_link *, struct members *)
 {
 	return false;
-}
-
-enum rc peer_name_check(const char *)
-{
-	return RC_OK;
 }
 
 static void take(const struct hello_record *r, void *)

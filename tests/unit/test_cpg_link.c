@@ -16,6 +16,7 @@
 	type __wrap_##name(__VA_ARGS__)
 
 static cs_error_t connect_result = CS_OK;
+static enum rc listener = RC_OK;
 static uint32_t requests;
 
 static cs_error_t request(void)
@@ -32,7 +33,7 @@ WRAP(void, clock_sleep_ms, uint64_t)
 
 WRAP(enum rc, peer_name_check, const char *)
 {
-	return RC_OK;
+	return listener;
 }
 
 WRAP(cs_error_t, cpg_initialize, cpg_handle_t *handle, cpg_callbacks_t *)
@@ -76,6 +77,19 @@ static void a_link_has_both_connections_or_none(void **)
 	probe_fails = false;
 }
 
+static void a_foreign_listener_gets_no_request(void **)
+{
+	struct cpg_link link;
+
+	listener = RC_REFUSED;
+	requests = 0;
+	assert_int_equal(cpg_link_open(&link, nullptr), CS_ERR_SECURITY);
+	assert_false(cpg_link_join(&link, nullptr, "group"));
+	assert_int_equal(requests, 0);
+	assert_int_equal(open_probes, 0);
+	listener = RC_OK;
+}
+
 static void a_link_is_closed_after_the_synchronisation(void **)
 {
 	struct cpg_link link;
@@ -110,6 +124,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_link_has_both_connections_or_none),
+		cmocka_unit_test(a_foreign_listener_gets_no_request),
 		cmocka_unit_test(a_link_is_closed_after_the_synchronisation),
 		cmocka_unit_test(qarbd_looks_for_no_pacemaker_during_a_synchronisation),
 	};

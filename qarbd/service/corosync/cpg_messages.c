@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "client/controllers.h"
-#include "client/peer.h"
 #include "qarbd/shared/log.h"
 #include "wire/codec.h"
 
@@ -284,10 +283,6 @@ enum rc cpg_messages_connect(void (*take)(const struct hello_record *r, void *us
 
 	cpg_messages_take = take;
 	cpg_messages_user = user;
-	/* Check before connecting: cpg_finalize() would send a request to the listener and wait
-	 * for an answer. */
-	if (peer_name_check("cpg") != RC_OK)
-		return RC_REFUSED;
 	if (corocall_result("cpg_initialize", cpg_link_open(&cpg_messages_link, &callbacks)) !=
 	    RC_OK)
 		return RC_GONE;
