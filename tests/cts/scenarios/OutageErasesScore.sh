@@ -4,7 +4,6 @@ SCENARIO_TEXT="The only switch is away for 8 s, and a controller's deletion of i
 LAB_BRIDGE=yes
 lab_as_set_up
 
-is_promoted() { lab_crm "$1" | xmllint --xpath "//resource[@id='db'][@role='Promoted']/node[@name='$1']" - >/dev/null 2>&1; }
 has_score() { lab_in node1 cibadmin --query --xpath "//node_state[@uname='$1']//nvpair[@name='master-db'][@value]" >/dev/null 2>&1; }
 refreshes() { echo $(($(lab_bridge_lines node1 "written again") + $(lab_bridge_lines node2 "written again"))); }
 
@@ -28,19 +27,14 @@ scenario_audit() { scene_audit_except 'service|steady|voting'; }
 scenario()
 {
 	scene_bridges
-	lab_configure_live node1 '<resources><clone id="db-clone">
-		 <meta_attributes id="db-m"><nvpair id="db-promotable" name="promotable" value="true"/></meta_attributes>
-		 <primitive id="db" class="ocf" provider="pacemaker" type="Stateful"/>
-		</clone></resources><constraints>
-		<rsc_location id="db-on" rsc="db-clone" role="Promoted" node="node1" score="100"/></constraints>'
-	lab_require 60 "node1 has the role" is_promoted node1
+	scene_primary_on_node1
 	lab_require 20 "node2 has a score" has_score node2
 	(($(refreshes) == 0)) || lab_blame reported "a bridge refreshes without a reason"
 	loses_attributes node1
 	loses_attributes node2
-	lab_demand 30 service "node1 has the role" is_promoted node1
+	lab_demand 30 service "node1 has the role" lab_is_promoted node1
 	lab_expect unsteady node1
 	lab_expect fenced node1
 	lab_power_off node1
-	lab_demand 60 late "node2 is promoted" is_promoted node2
+	lab_demand 60 late "node2 is promoted" lab_is_promoted node2
 }
