@@ -147,8 +147,11 @@ static void ipc_bridge_record_sync(const struct evict_sync *s)
 {
 	struct bridge_record *r = &bridge->record;
 
-	r->facts = s->facts;
-	r->facts.connected = true;
+	/* A new bridge learns only from the first answer which node is its own. */
+	if (s->facts.count != 0) {
+		r->facts = s->facts;
+		r->facts.connected = true;
+	}
 	r->report_count = s->report_count;
 	memset(r->report, 0, sizeof(r->report));
 	memcpy(r->report, s->report, s->report_count * sizeof(s->report[0]));
