@@ -55,3 +55,10 @@ void serving_update(struct serving *s, uint64_t now_ms, const struct cluster_sta
 		s->now = (struct node_serving){ .unable = UNABLE_STOPPED };
 	}
 }
+
+bool serving_shuts_down(const struct serving *s, const struct cluster_state *live, uint32_t node_id)
+{
+	const struct cibnode *own = cluster_state_find_id(live, node_id);
+
+	return s->now.unable == UNABLE_SHUTDOWN || (own != nullptr && own->shutting_down);
+}

@@ -24,5 +24,8 @@ struct serving {
  * in: live, from the running Pacemaker; saved, from its file when the bridge started. */
 void serving_update(struct serving *s, uint64_t now_ms, const struct cluster_state *live,
 		    const struct cluster_state *saved, uint32_t node_id);
+/* Does this node's Pacemaker shut down? `unable` hides that beside an unmanaged service. */
+bool serving_shuts_down(const struct serving *s, const struct cluster_state *live,
+			uint32_t node_id);
 
 #endif

@@ -98,6 +98,15 @@ static void a_node_with_only_clones_outlasts_a_crash_of_the_cib(void **)
 	AFTER(1, gone, UNABLE_STOPPED, 0);
 }
 
+static void an_unmanaged_service_hides_no_shutdown_from_a_held_node(void **)
+{
+	AFTER(0, detached, UNABLE_NO, 3);
+	assert_false(serving_shuts_down(&serving, &live, NODE));
+	live.node[1].shutting_down = true;
+	assert_true(serving_shuts_down(&serving, &live, NODE));
+	live.node[1].shutting_down = false;
+}
+
 static void a_shutdown_outlasts_its_attribute(void **)
 {
 	const struct node_serving leaving = { .phase = CIBNODE_PROBED, .unable = UNABLE_SHUTDOWN };
@@ -143,6 +152,8 @@ int main(void)
 				       setup),
 		cmocka_unit_test_setup(a_shutdown_counts_at_once_and_until_the_node_is_back, setup),
 		cmocka_unit_test_setup(a_node_with_only_clones_outlasts_a_crash_of_the_cib, setup),
+		cmocka_unit_test_setup(an_unmanaged_service_hides_no_shutdown_from_a_held_node,
+				       setup),
 		cmocka_unit_test_setup(a_shutdown_outlasts_its_attribute, setup),
 		cmocka_unit_test_setup(a_shutdown_that_was_not_seen_counts_later, setup),
 		cmocka_unit_test_setup(services_outlast_a_stop_in_maintenance, setup),

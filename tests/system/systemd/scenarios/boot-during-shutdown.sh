@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # While the witness is away, a standby with old data does not join a primary that shuts down.
+# An unmanaged service on that node must not hide the shutdown.
 # Needs: own-cluster
 
 . "${here:?}/lab/powercut.sh"
@@ -14,6 +15,10 @@ step "a service needs 30 s to stop" on node1 pcs resource create slow ocf:heartb
 	op stop timeout=60s --disabled
 step "it runs only on node1" on node1 pcs constraint location slow avoids node2
 step "it starts" on node1 pcs resource enable slow --wait=60
+step "another service runs there" on node1 pcs resource create loose ocf:pacemaker:Dummy --disabled
+step "and only there" on node1 pcs constraint location loose avoids node2
+step "it starts" on node1 pcs resource enable loose --wait=60
+step "it is left unmanaged" on node1 pcs resource unmanage loose
 step "the witness loses power" power_off arbiter
 step "Pacemaker stops on node2" on node2 systemctl stop pacemaker
 step "node1 commits a row" sql node1 'insert into t default values'
