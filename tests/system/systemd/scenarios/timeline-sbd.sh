@@ -32,7 +32,7 @@ step "$lost stops its cluster" on "$lost" systemctl stop pacemaker corosync
 step "Pacemaker waits 12 s for sbd" on "$survivor" crm_attribute --name stonith-watchdog-timeout --update 12
 step "the sbd of $lost needs longer" on "$lost" sed -i 's/TIMEOUT=5/TIMEOUT=20/' /etc/default/sbd
 step "it starts its cluster" on "$lost" systemctl start pacemaker
-step "Pacemaker quits" within 90 logs_now "$lost" pacemaker "had fatal failure"
+step "Pacemaker quits, so $lost is fenced" within 90 is_fenced "$lost"
 step "Pacemaker no longer waits for sbd" on "$survivor" crm_attribute --name stonith-watchdog-timeout --delete
 fenced_and_back
 names corosync-stopped pacemaker-quit
