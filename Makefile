@@ -115,7 +115,7 @@ make demo-witness     the same with a witness instead of the disk
 make quick            the tests of the protocol: about a minute, no root
 make check            some tests of every kind, with real clusters (needs root)
 make check-cts        all scenarios on real clusters, or a family: FAMILY=evict
-make check-release    all that a release needs, with a budget of two hours (doc/internals/testing.md)
+make check-release    all that a release needs, in about three hours (doc/internals/testing.md)
 make check-night      all of what check-release samples, real kernels and Pacemaker's test suite
 make lint             static checks; lint-changed checks only the files that you changed
 make deps             install the Debian packages for all of the above, without starting any service
