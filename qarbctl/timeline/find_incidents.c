@@ -163,8 +163,9 @@ static void cut_on_ring(struct cut *c, const struct timeline_entry *e)
 static void cut_on_quorum(struct cut *c, const struct timeline_entry *e)
 {
 	struct cut_node *n = cut_node(c, e->node_id);
+	bool is_of_left_ring = n->left != nullptr && n->left == n->ring;
 
-	if (e->yes && !e->undated && (n->left == nullptr || n->left != n->ring))
+	if (e->yes && !e->undated && !is_of_left_ring)
 		cut_return(n, e);
 }
 
